@@ -155,7 +155,7 @@ public final class BackupWriter {
     try System.rename(temporary, to: path)
     isDone = true
     try Failpoint.hit(.backupRenamed, path)
-    try System.syncDirectory(System.folder(of: path))
+    try System.syncDirectory(System.parent(path))
     return (header, checker.count)
   }
 }

@@ -76,9 +76,9 @@ public enum DirectoryOwnership: Hashable, Sendable {
   /// Checks a directory that does not exist yet. The node creates it at startup, inside its nearest
   /// existing ancestor.
   private static func ofMissing(_ path: String) -> DirectoryOwnership {
-    var above = System.folder(of: path)
-    while !System.exists(above), above != System.folder(of: above) {
-      above = System.folder(of: above)
+    var above = System.parent(path)
+    while !System.exists(above), above != System.parent(above) {
+      above = System.parent(above)
     }
     if unsafe access(above, W_OK | X_OK) == 0 { return .fine }
     let me = name(geteuid())

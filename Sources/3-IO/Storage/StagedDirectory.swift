@@ -45,7 +45,7 @@ public struct StagedDirectory: Sendable {
     for name in ["/state/db-1", "/state", "/log", "/snapshots", ""] {
       try System.syncDirectory(path + name)
     }
-    try System.syncDirectory(System.folder(of: path))
+    try System.syncDirectory(System.parent(path))
     try Failpoint.hit(.stagedWritten, path)
   }
 

@@ -137,12 +137,6 @@ enum System {
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }
 
-  /// Like `parent`, but never returns an empty string.
-  static func folder(of path: String) -> String {
-    let parent = parent(path)
-    return parent.isEmpty ? "/" : parent
-  }
-
   /// Asks the kernel to drop a synced file from the page cache (posix_fadvise(2)).
   static func dropCache(_ descriptor: Int32) -> Int32 {
     posix_fadvise(descriptor, 0, 0, POSIX_FADV_DONTNEED)

@@ -86,12 +86,7 @@ struct JobList: WatchableCommand {
   /// limit keeps the list fast in a cluster with very many schedules.
   private func schedules(of jobs: [Job], on cluster: Cluster) async throws -> [Schedule] {
     guard !jobs.isEmpty else { return [] }
-    return try await Listing<Schedule>(limit: 5_000) { size, token in
-      let page: ListSchedulesResponse = try await cluster.read(
-        Methods.ScheduleService.listSchedules,
-        ListSchedulesRequest(pageSize: size, pageToken: token))
-      return (page.schedules, page.nextPageToken)
-    }.items
+    return try await cluster.allSchedules(limit: 5_000)
   }
 }
 

@@ -30,18 +30,14 @@ struct StoredJobs {
           let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
           guard !jobs.contains(where: { $0.id == job.id }) else { continue }
           jobs.append(job)
-          if job.isInService { schedules += try await list(of: job.name, on: cluster) }
+          if job.isInService { schedules += try await cluster.allSchedules(of: job.name) }
         } catch let problem as Problem where problem.status == .missing {
           continue
         }
       }
     } else {
-      jobs = try await Listing<Job>(limit: .max) { size, token in
-        let page: ListJobsResponse = try await cluster.read(
-          Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
-        return (page.jobs, page.nextPageToken)
-      }.items
-      schedules = try await list(of: "", on: cluster)
+      jobs = try await cluster.allJobs()
+      schedules = try await cluster.allSchedules()
     }
     stored.jobs = Dictionary(jobs.map { ($0.name, $0) }) { $1 }
     stored.schedules = Dictionary(grouping: schedules, by: \.job)
@@ -57,18 +53,27 @@ struct StoredJobs {
     }
     return stored
   }
+}
 
-  private static func list(of job: String, on cluster: Cluster) async throws -> [Schedule] {
-    try await Listing<Schedule>(limit: .max) { size, token in
-      let page: ListSchedulesResponse = try await cluster.read(
+extension Cluster {
+  package func allJobs(filter: String = "", limit: Int = .max) async throws -> [Job] {
+    try await Listing<Job>(limit: limit) { size, token in
+      let page: ListJobsResponse = try await read(
+        Methods.JobService.listJobs,
+        ListJobsRequest(pageSize: size, pageToken: token, filter: filter))
+      return (page.jobs, page.nextPageToken)
+    }.items
+  }
+
+  package func allSchedules(of job: String = "", limit: Int = .max) async throws -> [Schedule] {
+    try await Listing<Schedule>(limit: limit) { size, token in
+      let page: ListSchedulesResponse = try await read(
         Methods.ScheduleService.listSchedules,
         ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
       return (page.schedules, page.nextPageToken)
     }.items
   }
-}
 
-extension Cluster {
   package func settings() async throws -> Settings {
     try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
   }

@@ -7,12 +7,7 @@ struct ModuleJobs {
   let attached: [Job]
 
   init(of module: Module, on cluster: Cluster) async throws {
-    all = try await Listing<Job> { size, token in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs,
-        ListJobsRequest(pageSize: size, pageToken: token, filter: "module = \"\(module.name)\""))
-      return (page.jobs, page.nextPageToken)
-    }.items
+    all = try await cluster.allJobs(filter: "module = \"\(module.name)\"")
     let declared = Set(module.handlers.map(\.job) + module.listeners.map(\.job))
     attached = all.filter { !declared.contains($0.name) }
   }

@@ -9,12 +9,8 @@ enum JobSuggestion {
   static func added(to error: any Error, on cluster: Cluster) async -> any Error {
     guard var problem = error as? Problem, problem.hint == nil, let name = problem.unknownJob
     else { return error }
-    let jobs = try? await Listing<Job>(limit: maxJobs) { size, token in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
-      return (page.jobs, page.nextPageToken)
-    }
-    let near = names(like: name, in: jobs?.items.map(\.name) ?? [])
+    let jobs = try? await cluster.allJobs(limit: maxJobs)
+    let near = names(like: name, in: jobs?.map(\.name) ?? [])
     guard !near.isEmpty else { return error }
     problem.hint = "did you mean \(near.map { "'\($0)'" }.joined(separator: " or "))?"
     return problem

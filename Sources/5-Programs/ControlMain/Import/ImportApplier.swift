@@ -25,7 +25,7 @@ struct ImportApplier {
   func plan(_ report: inout ImportReport, _ options: JobMerge.Options, prunes: Bool) async throws
     -> Plan
   {
-    let all = try await jobs()
+    let all = try await cluster.allJobs()
     report.result.assignNames(
       among: all.filter { !$0.isDeleted }, reserved: Set(all.filter(\.isDeleted).map(\.name)))
     let result = report.result
@@ -34,7 +34,7 @@ struct ImportApplier {
     // For many jobs, listing all schedules once is cheaper than listing them job by job.
     var schedules: [Schedule] = []
     for job in matched.count <= 20 ? matched : [""] {
-      schedules += try await self.schedules(of: job)
+      schedules += try await cluster.allSchedules(of: job)
     }
     let byJob = Dictionary(grouping: schedules, by: \.job)
     let names = Set(result.jobs.map(\.job.name))
@@ -77,14 +77,6 @@ struct ImportApplier {
       Terminal.printError("the import is incomplete; run it again to finish")
       throw error
     }
-  }
-
-  func jobs() async throws -> [Job] {
-    try await Listing<Job>(limit: .max) { size, token in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
-      return (page.jobs, page.nextPageToken)
-    }.items
   }
 
   /// Makes the calls concurrently, so that the cluster can batch their disk writes. The results are
@@ -130,16 +122,6 @@ struct ImportApplier {
       hint: stored.module.isEmpty
         ? "delete the existing job first" : "regenerate the module with --out",
       status: .data)
-  }
-
-  /// - Parameter job: A job's name, or an empty string for the schedules of all jobs.
-  private func schedules(of job: String) async throws -> [Schedule] {
-    try await Listing<Schedule>(limit: .max) { size, token in
-      let page: ListSchedulesResponse = try await cluster.read(
-        Methods.ScheduleService.listSchedules,
-        ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
-      return (page.schedules, page.nextPageToken)
-    }.items
   }
 
   private func create(_ jobs: [Job]) async throws -> [Job] {

@@ -105,7 +105,7 @@ struct ImportSets: ParsableArguments {
     _ change: @escaping @Sendable (Job, Cluster) async throws -> Job?
   ) async throws {
     let all = Dictionary(
-      grouping: try await ImportApplier(cluster: cluster).jobs(), by: \.importSet)
+      grouping: try await cluster.allJobs(), by: \.importSet)
     if let unknown = sets.first(where: { all[$0] == nil }) {
       let known = all.keys.compactMap { $0 }.sorted().prefix(20).joined(separator: ", ")
       throw Problem(

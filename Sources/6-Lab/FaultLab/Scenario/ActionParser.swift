@@ -311,15 +311,6 @@ extension Action {
     }
   }
 
-  /// Whether the action gives nodes their own clocks.
-  var setsClocks: Bool {
-    switch self {
-    case .clock, .drift: true
-    case .random(let mix): mix.kinds.contains(.clock) || mix.kinds.contains(.drift)
-    default: false
-    }
-  }
-
   /// Whether the action is possible on a cluster that the harness did not start.
   var worksFromOutside: Bool {
     switch self {

@@ -39,7 +39,7 @@ public struct Scenario: Hashable, Sendable {
   public init() {}
 
   /// Whether nodes get their own clocks, which differ from this machine's.
-  var setsClocks: Bool { steps.contains { $0.action.setsClocks } }
+  var setsClocks: Bool { steps.contains { $0.action.needsFakeClock } }
 
   /// The indexes of the nodes that run a worker for `load commands`.
   var workerNodes: [Int] {

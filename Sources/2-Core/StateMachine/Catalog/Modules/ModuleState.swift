@@ -173,9 +173,7 @@ public struct ModuleState: Sendable, Hashable {
       subscriptions.append(
         Subscription(pattern: record.text(), definition: JobDefinition(from: &record)))
     }
-    for _ in 0..<record.items() {
-      emitters.append(Label(record.text(), record.text()))
-    }
+    emitters = record.labels()
     for _ in 0..<record.items() { jobs.append(record.id()) }
     for _ in 0..<record.items() {
       listeners.append(Listener(pattern: record.text(), job: record.id()))

@@ -97,7 +97,7 @@ struct QueueState: Sendable, Hashable {
     author = record.text()
     pausedSince = record.time()
     description = record.text()
-    for _ in 0..<record.items() { labels.append(Label(record.text(), record.text())) }
+    labels = record.labels()
     concurrency = UInt32(truncatingIfNeeded: record.number())
     depth = record.number()
     created = record.time()

@@ -93,26 +93,7 @@ public struct ReturnCommand: Hashable, Sendable {
 
 /// Asks workers to end these attempts as timed out before their stored deadline. This enforces
 /// limits that only the leader can check, such as the progress timeout.
-public struct TimeoutCommand: Hashable, Sendable {
-  public var leases: [LeaseID]
-
-  public init(leases: [LeaseID]) { self.leases = leases }
-
-  public func encoded() -> Bytes {
-    var record = RecordWriter(capacity: 8 + 16 * leases.count)
-    record.byte(1)
-    LeaseID.write(leases, to: &record)
-    return record.bytes
-  }
-
-  /// Returns nil if the bytes are not a valid command.
-  public init?(_ bytes: ArraySlice<UInt8>) {
-    var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
-    leases = LeaseID.read(from: &record)
-    if record.isDamaged || !record.isAtEnd { return nil }
-  }
-}
+public typealias TimeoutCommand = ReturnCommand
 
 /// Ends the session of a worker that has been silent for the session's time to live, and releases
 /// its leases. The command has no effect if its entry has a later term, because only the leader of

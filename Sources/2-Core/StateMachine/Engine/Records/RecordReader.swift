@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// Reads what `RecordWriter` wrote. After a missing or malformed field, all further fields read as
@@ -91,6 +92,8 @@ struct RecordReader {
   }
 
   mutating func numbers() -> [UInt64] { (0..<items()).map { _ in number() } }
+  mutating func labels() -> [Label] { (0..<items()).map { _ in Label(text(), text()) } }
+
   mutating func texts() -> [String] { (0..<items()).map { _ in text() } }
 
   /// Reads a case of an enumeration from its one-byte raw value.

@@ -91,17 +91,14 @@ extension IssuerRecord {
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }
-    func labels() -> [Label] {
-      (0..<record.items()).map { _ in Label(record.text(), record.text()) }
-    }
     var issuer = Issuer(id: id.text)
     (issuer.url, issuer.clientId) = (record.text(), record.text())
     (issuer.audience, issuer.groupsClaim) = (record.text(), record.text())
-    issuer.boundClaims = labels()
+    issuer.boundClaims = record.labels()
     (issuer.name, issuer.clientSecretName) = (record.text(), record.text())
     (issuer.trustedCertificates, issuer.proxy) = (record.text(), record.text())
     (issuer.description, issuer.creator) = (record.text(), record.text())
-    (issuer.scopes, issuer.labels) = (record.texts(), labels())
+    (issuer.scopes, issuer.labels) = (record.texts(), record.labels())
     issuer.signInLifetime = record.flag() ? record.duration() : nil
     issuer.version = record.number()
     (issuer.createTime, issuer.updateTime) = (record.time(), record.time())

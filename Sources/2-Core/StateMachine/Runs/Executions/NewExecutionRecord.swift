@@ -105,9 +105,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     }
     if mask & 32 != 0 { requeuedFrom = record.id() }
     if mask & 64 != 0 {
-      for _ in 0..<record.items() {
-        labels.append(Label(record.text(), record.text()))
-      }
+      labels = record.labels()
     }
     if mask & 128 != 0 { payload = record.blob() }
     if origin == .backfill { backfill = record.id() }

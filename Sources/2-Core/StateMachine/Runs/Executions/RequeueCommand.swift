@@ -87,10 +87,7 @@ public struct RequeueSource: Hashable, Sendable {
     contentType = record.text()
     priority = record.byte()
     root = record.id()
-    labels = []
-    for _ in 0..<record.items() {
-      labels.append(Label(record.text(), record.text()))
-    }
+    labels = record.labels()
     let mask = format == .withCauses ? record.byte() : 0
     if mask & 8 != 0 { dedupKey = record.text() }
     if mask & 1 != 0 { cause = ExecutionCause(from: &record) }

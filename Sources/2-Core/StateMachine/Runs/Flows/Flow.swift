@@ -219,7 +219,7 @@ extension Flow.Source {
   init(from record: inout RecordReader) {
     self.init(
       kind: record.value(), job: record.id(), top: record.id(), options: FlowOptions(from: &record),
-      payload: record.blob(), contentType: record.text(), labels: Self.labels(from: &record),
+      payload: record.blob(), contentType: record.text(), labels: record.labels(),
       principal: record.text(), trace: record.text(), cause: ExecutionCause(from: &record),
       isTooLarge: record.flag())
     if record.isAtEnd { return }
@@ -229,9 +229,5 @@ extension Flow.Source {
     if record.isAtEnd { return }
     endedParent = LiveExecution.decode(record.id(), record.blob()).map(Boxed.init)
     if endedParent == nil { record.fail() }
-  }
-
-  static func labels(from record: inout RecordReader) -> [Label] {
-    (0..<record.items()).map { _ in Label(record.text(), record.text()) }
   }
 }

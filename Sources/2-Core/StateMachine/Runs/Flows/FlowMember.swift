@@ -263,7 +263,7 @@ extension RecordReader {
     guard mask & 2 != 0 else { return member }
     member.ranOn = text()
     if flag() { member.site = Boxed(RunSite(from: &self)) }
-    (member.rule.condition, member.outputs) = (number(), Flow.Source.labels(from: &self))
+    (member.rule.condition, member.outputs) = (number(), labels())
     member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }
     (member.hasStarted, member.hasFailedCleanup) = (flag(), flag())
     return member

@@ -192,6 +192,6 @@ extension Flow.Source {
     guard kind != .children else { return }
     (payload, contentType, labels) = (new.payload, new.contentType, new.labels)
     var record = RecordReader(new.encodedLabels)
-    if !new.encodedLabels.isEmpty { labels = Self.labels(from: &record) }
+    if !new.encodedLabels.isEmpty { labels = record.labels() }
   }
 }

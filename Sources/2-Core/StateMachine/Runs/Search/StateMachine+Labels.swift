@@ -64,7 +64,7 @@ extension NewExecution {
     else { return }
     if !encodedLabels.isEmpty {
       var record = RecordReader(encodedLabels)
-      labels = (0..<record.items()).map { _ in Label(record.text(), record.text()) }
+      labels = record.labels()
       encodedLabels = []
     }
     if labels.contains(where: { $0.key.utf8.elementsEqual(key.utf8) }) { return }
