@@ -77,8 +77,11 @@ extension StateMachine {
     case .success(var bytes):
       // This count includes stale items of the ready index, which a restarted node does not have.
       if version.follows(.storedAnswersOmitPosition), kind.answerRules == Execution.rules,
-        var execution = try? Execution(decoding: bytes), execution.waiting?.reason == .behind
+        var execution = try? Execution(decoding: bytes), let reason = execution.waiting?.reason,
+        reason == .behind || reason == .pool && version.follows(.wholeRuns)
       {
+        // The pool may come from `GateTable.awaited`, which a restarted node derives anew.
+        if reason == .pool { execution.waiting?.on = [] }
         execution.waiting?.behind = 0
         bytes = execution.encoded()
       }
