@@ -1032,17 +1032,45 @@ public struct ReleaseRequest: WireMessage {
   /// Must be true, except in a dry run. It confirms that the attempts that were running at the time of
   /// the backup end as LOST, and are retried according to their jobs' policies.
   public var rerunRunning: Bool = false
+  /// When the old cluster stopped. The runs that were scheduled up to this time are skipped as
+  /// ALREADY_RAN, and `make_up` applies only to later ones. It must be between the backup and now.
+  public var lossTime: Instant?
 
-  public init(validateOnly: Bool = false, makeUp: ReleaseRequest.MakeUp = .unspecified, rerunRunning: Bool = false) {
+  public init(validateOnly: Bool = false, makeUp: ReleaseRequest.MakeUp = .unspecified, rerunRunning: Bool = false, lossTime: Instant? = nil) {
     self.validateOnly = validateOnly
     self.makeUp = makeUp
     self.rerunRunning = rerunRunning
+    self.lossTime = lossTime
   }
 
   public init() {}
 }
 
 public struct ReleaseResponse: WireMessage {
+  /// The runs of one schedule that the old cluster may have started after the backup.
+  public struct PossibleRuns: WireMessage {
+    /// The name of the job.
+    public var job: String = ""
+    /// The name of the schedule.
+    public var schedule: String = ""
+    /// The number of runs.
+    public var count: UInt64 = 0
+    /// The scheduled time of the first run.
+    public var firstTime: Instant?
+    /// The scheduled time of the last run.
+    public var lastTime: Instant?
+
+    public init(job: String = "", schedule: String = "", count: UInt64 = 0, firstTime: Instant? = nil, lastTime: Instant? = nil) {
+      self.job = job
+      self.schedule = schedule
+      self.count = count
+      self.firstTime = firstTime
+      self.lastTime = lastTime
+    }
+
+    public init() {}
+  }
+
   /// Whether the cluster is still held.
   public var held: Bool = false
   /// When the backup was taken.
@@ -1053,13 +1081,19 @@ public struct ReleaseResponse: WireMessage {
   public var dueTimes: UInt64 = 0
   /// The period from the backup until this call.
   public var range: TimeRange?
+  /// The runs that were scheduled up to `loss_time`, or up to now without it, for at most 1,000 schedules.
+  public var possibleRuns: [ReleaseResponse.PossibleRuns] = []
+  /// The number of such runs of all schedules. `due_times` includes them.
+  public var possibleRunCount: UInt64 = 0
 
-  public init(held: Bool = false, snapshotTime: Instant? = nil, running: [String] = [], dueTimes: UInt64 = 0, range: TimeRange? = nil) {
+  public init(held: Bool = false, snapshotTime: Instant? = nil, running: [String] = [], dueTimes: UInt64 = 0, range: TimeRange? = nil, possibleRuns: [ReleaseResponse.PossibleRuns] = [], possibleRunCount: UInt64 = 0) {
     self.held = held
     self.snapshotTime = snapshotTime
     self.running = running
     self.dueTimes = dueTimes
     self.range = range
+    self.possibleRuns = possibleRuns
+    self.possibleRunCount = possibleRunCount
   }
 
   public init() {}
@@ -1147,7 +1181,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1346,7 +1380,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
 extension CertificateTerm: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1398,7 +1432,7 @@ extension CertificateTerm: @unsafe ProtobufCBacked {
 extension GetStatusRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1441,7 +1475,7 @@ extension GetStatusRequest: @unsafe ProtobufCBacked {
 extension Alert: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1505,7 +1539,7 @@ extension Alert: @unsafe ProtobufCBacked {
 extension ClusterStatus: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1693,7 +1727,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
 extension ListMembersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1727,7 +1761,7 @@ extension ListMembersRequest: @unsafe ProtobufCBacked {
 extension ListMembersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1775,7 +1809,7 @@ extension ListMembersResponse: @unsafe ProtobufCBacked {
 extension GetEndpointsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetEndpointsRequest
   public static var typeName: String { "carillon.v1.GetEndpointsRequest" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_endpoints_request()
   }
@@ -1817,7 +1851,7 @@ extension GetEndpointsRequest: @unsafe ProtobufCBacked {
 extension Endpoints: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Endpoints
   public static var typeName: String { "carillon.v1.Endpoints" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__endpoints()
   }
@@ -1888,7 +1922,7 @@ extension Endpoints: @unsafe ProtobufCBacked {
 extension AddMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1941,7 +1975,7 @@ extension AddMemberRequest: @unsafe ProtobufCBacked {
 extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1986,7 +2020,7 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -2031,7 +2065,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -2086,7 +2120,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -2133,7 +2167,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -2172,7 +2206,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2219,7 +2253,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2256,7 +2290,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2304,7 +2338,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2361,7 +2395,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeRequest
   public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
   }
@@ -2398,7 +2432,7 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
 extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeResponse
   public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
   }
@@ -2442,7 +2476,7 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2463,6 +2497,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     self.validateOnly = unsafe c.pointee.validate_only != 0
     self.makeUp = ReleaseRequest.MakeUp(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.make_up.rawValue))
     self.rerunRunning = unsafe c.pointee.rerun_running != 0
+    if unsafe c.pointee.loss_time != nil { self.lossTime = try unsafe Reading.instant(c.pointee.loss_time, "loss_time") }
   }
 
   @inline(never)
@@ -2471,6 +2506,9 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.make_up = .init(rawValue: .init(truncatingIfNeeded: makeUp.rawValue))
     unsafe c.pointee.rerun_running = rerunRunning ? 1 : 0
+    if let lossTime {
+      unsafe c.pointee.loss_time = Writing.instant(lossTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2478,6 +2516,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
     writer.field("validateOnly", validateOnly)
     writer.field("makeUp", makeUp)
     writer.field("rerunRunning", rerunRunning)
+    writer.field("lossTime", lossTime)
     writer.endObject()
   }
 }
@@ -2485,7 +2524,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2512,6 +2551,10 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.range != nil {
       self.range = try unsafe Reading.message(c.pointee.range, "range")
     }
+    if unsafe c.pointee.n_possible_runs > 0 {
+      self.possibleRuns = try unsafe Reading.messages(c.pointee.n_possible_runs, c.pointee.possible_runs, "possible_runs")
+    }
+    self.possibleRunCount = unsafe c.pointee.possible_run_count
   }
 
   @inline(never)
@@ -2529,6 +2572,11 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
     if let range {
       unsafe c.pointee.range = Writing.message(range)
     }
+    if !possibleRuns.isEmpty {
+      unsafe c.pointee.n_possible_runs = possibleRuns.count
+      unsafe c.pointee.possible_runs = Writing.messages(possibleRuns)
+    }
+    unsafe c.pointee.possible_run_count = possibleRunCount
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2538,6 +2586,65 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
     writer.field("running", running)
     writer.field("dueTimes", dueTimes)
     writer.field("range", range)
+    writer.field("possibleRuns", possibleRuns)
+    writer.field("possibleRunCount", possibleRunCount)
+    writer.endObject()
+  }
+}
+
+extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReleaseResponse__PossibleRuns
+  public static var typeName: String { "carillon.v1.ReleaseResponse.PossibleRuns" }
+  public static var rules: MessageRules { MessageRules(266) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__release_response__possible_runs()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
+    self.count = unsafe c.pointee.count
+    if unsafe c.pointee.first_time != nil { self.firstTime = try unsafe Reading.instant(c.pointee.first_time, "first_time") }
+    if unsafe c.pointee.last_time != nil { self.lastTime = try unsafe Reading.instant(c.pointee.last_time, "last_time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__release_response__possible_runs__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !schedule.isEmpty {
+      unsafe c.pointee.schedule = Writing.bytes(schedule)
+    }
+    unsafe c.pointee.count = count
+    if let firstTime {
+      unsafe c.pointee.first_time = Writing.instant(firstTime)
+    }
+    if let lastTime {
+      unsafe c.pointee.last_time = Writing.instant(lastTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("schedule", schedule)
+    writer.field("count", count)
+    writer.field("firstTime", firstTime)
+    writer.field("lastTime", lastTime)
     writer.endObject()
   }
 }
@@ -2545,7 +2652,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2590,7 +2697,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2639,7 +2746,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2688,7 +2795,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2722,7 +2829,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -395,11 +395,14 @@ public struct Execution: WireMessage {
   /// Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher
   /// succeeds or an operator abandons the attempt.
   public var stopError: String = ""
+  /// Why the cluster has not accepted the report of the current attempt, whose handler has ended. The
+  /// execution stays RUNNING while its worker repeats or corrects the report.
+  public var reportError: String = ""
   /// The values of the job's parameters, as the execution receives them in its variables. Only
   /// GetExecution sets this field, and not with `omit_payload`.
   public var parameters: [Label] = []
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], stopError: String = "", parameters: [Label] = []) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], stopError: String = "", reportError: String = "", parameters: [Label] = []) {
     self.id = id
     self.state = state
     self.job = job
@@ -470,6 +473,7 @@ public struct Execution: WireMessage {
     self.runHost = runHost
     self.lostHosts = lostHosts
     self.stopError = stopError
+    self.reportError = reportError
     self.parameters = parameters
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
@@ -2445,6 +2449,7 @@ extension Execution: @unsafe ProtobufCBacked {
       self.lostHosts = try unsafe Reading.texts(c.pointee.n_lost_hosts, c.pointee.lost_hosts, "lost_hosts")
     }
     if unsafe c.pointee.stop_error.len > 0 { self.stopError = try unsafe Reading.text(c.pointee.stop_error, "stop_error") }
+    if unsafe c.pointee.report_error.len > 0 { self.reportError = try unsafe Reading.text(c.pointee.report_error, "report_error") }
     if unsafe c.pointee.n_parameters > 0 {
       self.parameters = try unsafe Reading.labels(c.pointee.n_parameters, "parameters") { place in unsafe (c.pointee.parameters[place]?.pointee.key, c.pointee.parameters[place]?.pointee.value) }
     }
@@ -2655,6 +2660,9 @@ extension Execution: @unsafe ProtobufCBacked {
     if !stopError.isEmpty {
       unsafe c.pointee.stop_error = Writing.bytes(stopError)
     }
+    if !reportError.isEmpty {
+      unsafe c.pointee.report_error = Writing.bytes(reportError)
+    }
     if !parameters.isEmpty {
       unsafe c.pointee.n_parameters = parameters.count
       unsafe c.pointee.parameters = Writing.labels(parameters, Carillon__V1__Execution__ParametersEntry.self) { entry, key, value in
@@ -2743,6 +2751,7 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("runHost", runHost)
     writer.field("lostHosts", lostHosts)
     writer.field("stopError", stopError)
+    writer.field("reportError", reportError)
     writer.field("parameters", labels: parameters)
     writer.endObject()
   }

@@ -807,7 +807,8 @@ public struct Skip: WireMessage {
     case held
     /// The job's queue was full.
     case queueFull
-    /// The run had already started while the clocks were ahead. See ConfirmTime.
+    /// The run had already started while the clocks were ahead (see ConfirmTime), or before a restored
+    /// cluster was lost (see `ReleaseRequest.loss_time`).
     case alreadyRan
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)

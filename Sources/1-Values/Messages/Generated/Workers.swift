@@ -117,7 +117,8 @@ public struct Capabilities: WireMessage {
   /// and `parameters` (the worker honours those fields of `Launch`).
   /// For jobs with strict limits, the list also names the limits that the
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
-  /// Each of the worker's launchers is listed as `launcher:NAME`.
+  /// Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as
+  /// `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`.
   public var features: [String] = []
   /// The users as which the worker can run a handler, with its default user first. `*` means any user.
   public var users: [String] = []
@@ -154,6 +155,9 @@ public struct Launch: WireMessage {
   public var successExitCodes: [Int32] = []
   public var launcher: String = ""
   public var launcherOptions: [Label] = []
+  /// The launcher's idempotency key, if the execution belongs to a scheduled run. A restored cluster that
+  /// repeats the run sends the same key. If it is empty, the worker derives a key from the execution.
+  public var idempotencyKey: String = ""
   public var reuse: Bool = false
   /// The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
   public var jobId: String = ""
@@ -174,8 +178,11 @@ public struct Launch: WireMessage {
   /// Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature
   /// `outputs` reads them from the file `$CARILLON_OUTPUT`.
   public var collectOutputs: Bool = false
+  /// The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it
+  /// is empty, the worker chooses one.
+  public var launchId: String = ""
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false) {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], idempotencyKey: String = "", reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false, launchId: String = "") {
     self.command = command
     self.shell = shell
     self.input = input
@@ -189,13 +196,40 @@ public struct Launch: WireMessage {
     self.successExitCodes = successExitCodes
     self.launcher = launcher
     self.launcherOptions = launcherOptions
+    self.idempotencyKey = idempotencyKey
     self.reuse = reuse
     self.jobId = jobId
     self.parameterSchema = parameterSchema
     self.flowParameterSchemas = flowParameterSchemas
     self.workspace = workspace
     self.collectOutputs = collectOutputs
+    self.launchId = launchId
     self.sharedWorkspaceBox = sharedWorkspace.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// Asks a worker to call a launcher's `stop`, for an attempt whose worker was lost, or for one of its own
+/// whose `stop` has failed. For a lost worker's attempt, the worker uses its own session to call
+/// ResolveSecrets, to report a `stop_error`, and to confirm the stop with a `Fail` that has the reason
+/// `STOP_CONFIRMED`.
+public struct StopOrder: WireMessage {
+  /// The attempt, with the settings that it was started with.
+  public var lease: Lease?
+  /// The launcher options that a new attempt would get. The worker must use them only if they still refer
+  /// to the place where the command was started.
+  public var currentOptions: [Label] = []
+  /// Whether the attempt belongs to a lost worker.
+  public var takeover: Bool = false
+  /// Whether that worker may have been on another machine.
+  public var elsewhere: Bool = false
+
+  public init(lease: Lease? = nil, currentOptions: [Label] = [], takeover: Bool = false, elsewhere: Bool = false) {
+    self.lease = lease
+    self.currentOptions = currentOptions
+    self.takeover = takeover
+    self.elsewhere = elsewhere
   }
 
   public init() {}
@@ -402,8 +436,13 @@ public struct Lease: WireMessage {
   public var runOutcome: Execution.State = .unspecified
   /// The ID of the top-level execution, if the execution belongs to a flow.
   public var run: String = ""
+  /// The number of earlier attempts that used no retry, such as snoozed and lost ones. This attempt is the
+  /// last one if `attempt - uncounted_attempts >= max_attempts`.
+  public var uncountedAttempts: UInt32 = 0
+  /// The maximum size of the result, in bytes. If it is 0, the limit is 1 MiB.
+  public var maxResultBytes: UInt64 = 0
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0) {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -446,6 +485,8 @@ public struct Lease: WireMessage {
     self.item = item
     self.runOutcome = runOutcome
     self.run = run
+    self.uncountedAttempts = uncountedAttempts
+    self.maxResultBytes = maxResultBytes
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -550,8 +591,11 @@ public struct Complete: WireMessage {
   public var report: AttemptReport?
   /// The exit code of the process, if it is one of `Launch.success_exit_codes`.
   public var exitCode: Int32 = 0
+  /// Set by a gateway to the reason why it could not translate the worker's report. The cluster rejects
+  /// the report with this message, and so knows that the handler has returned.
+  public var unreadable: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], enqueues: [EnqueueRequest] = [], report: AttemptReport? = nil, exitCode: Int32 = 0) {
+  public init(execution: String = "", token: UInt64 = 0, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], enqueues: [EnqueueRequest] = [], report: AttemptReport? = nil, exitCode: Int32 = 0, unreadable: String = "") {
     self.execution = execution
     self.token = token
     self.result = result
@@ -560,6 +604,7 @@ public struct Complete: WireMessage {
     self.enqueues = enqueues
     self.report = report
     self.exitCode = exitCode
+    self.unreadable = unreadable
   }
 
   public init() {}
@@ -602,8 +647,10 @@ public struct Fail: WireMessage {
   public var report: AttemptReport?
   /// A short reason for the end of the attempt. Text beyond 256 bytes is truncated.
   public var reason: String = ""
+  /// Set by a gateway, like `Complete.unreadable`.
+  public var unreadable: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, error: String = "", outcome: Attempt.Outcome = .unspecified, exitCode: Int32? = nil, signal: UInt32 = 0, next: Next? = nil, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], report: AttemptReport? = nil, reason: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, error: String = "", outcome: Attempt.Outcome = .unspecified, exitCode: Int32? = nil, signal: UInt32 = 0, next: Next? = nil, result: Bytes = [], contentType: String = "", events: [EventDraft] = [], report: AttemptReport? = nil, reason: String = "", unreadable: String = "") {
     self.execution = execution
     self.token = token
     self.error = error
@@ -616,6 +663,7 @@ public struct Fail: WireMessage {
     self.events = events
     self.report = report
     self.reason = reason
+    self.unreadable = unreadable
   }
 
   public init() {}
@@ -1038,11 +1086,14 @@ public struct WorkResponse: WireMessage {
     public var capabilities: Capabilities?
     /// The cluster's machine version. Releases before 0.5.0 leave it at 0.
     public var machineVersion: UInt32 = 0
+    /// The attempts that this worker should stop now. Later responses repeat those that are still needed.
+    public var stops: [StopOrder] = []
 
-    public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil, machineVersion: UInt32 = 0) {
+    public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil, machineVersion: UInt32 = 0, stops: [StopOrder] = []) {
       self.confirmedSequence = confirmedSequence
       self.capabilities = capabilities
       self.machineVersion = machineVersion
+      self.stops = stops
     }
 
     public init() {}
@@ -1987,6 +2038,7 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_launcher_options > 0 {
       self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
     }
+    if unsafe c.pointee.idempotency_key.len > 0 { self.idempotencyKey = try unsafe Reading.text(c.pointee.idempotency_key, "idempotency_key") }
     self.reuse = unsafe c.pointee.reuse != 0
     if unsafe c.pointee.job_id.len > 0 { self.jobId = try unsafe Reading.text(c.pointee.job_id, "job_id") }
     if unsafe c.pointee.parameter_schema.len > 0 { self.parameterSchema = unsafe Reading.bytes(c.pointee.parameter_schema) }
@@ -1998,6 +2050,7 @@ extension Launch: @unsafe ProtobufCBacked {
       self.sharedWorkspace = try unsafe Reading.message(c.pointee.shared_workspace, "shared_workspace")
     }
     self.collectOutputs = unsafe c.pointee.collect_outputs != 0
+    if unsafe c.pointee.launch_id.len > 0 { self.launchId = try unsafe Reading.text(c.pointee.launch_id, "launch_id") }
   }
 
   @inline(never)
@@ -2048,6 +2101,9 @@ extension Launch: @unsafe ProtobufCBacked {
         unsafe entry.pointee.value = value
       }
     }
+    if !idempotencyKey.isEmpty {
+      unsafe c.pointee.idempotency_key = Writing.bytes(idempotencyKey)
+    }
     unsafe c.pointee.reuse = reuse ? 1 : 0
     if !jobId.isEmpty {
       unsafe c.pointee.job_id = Writing.bytes(jobId)
@@ -2064,6 +2120,9 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.shared_workspace = Writing.message(sharedWorkspace)
     }
     unsafe c.pointee.collect_outputs = collectOutputs ? 1 : 0
+    if !launchId.isEmpty {
+      unsafe c.pointee.launch_id = Writing.bytes(launchId)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2081,6 +2140,7 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("successExitCodes", successExitCodes)
     writer.field("launcher", launcher)
     writer.field("launcherOptions", labels: launcherOptions)
+    writer.field("idempotencyKey", idempotencyKey)
     writer.field("reuse", reuse)
     writer.field("jobId", jobId)
     writer.field("parameterSchema", json: parameterSchema, contentType: "")
@@ -2088,6 +2148,66 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("workspace", workspace)
     writer.field("sharedWorkspace", sharedWorkspace)
     writer.field("collectOutputs", collectOutputs)
+    writer.field("launchId", launchId)
+    writer.endObject()
+  }
+}
+
+extension StopOrder: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__StopOrder
+  public static var typeName: String { "carillon.v1.StopOrder" }
+  public static var rules: MessageRules { MessageRules(165) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__stop_order()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.lease != nil {
+      self.lease = try unsafe Reading.message(c.pointee.lease, "lease")
+    }
+    if unsafe c.pointee.n_current_options > 0 {
+      self.currentOptions = try unsafe Reading.labels(c.pointee.n_current_options, "current_options") { place in unsafe (c.pointee.current_options[place]?.pointee.key, c.pointee.current_options[place]?.pointee.value) }
+    }
+    self.takeover = unsafe c.pointee.takeover != 0
+    self.elsewhere = unsafe c.pointee.elsewhere != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__stop_order__init(c)
+    if let lease {
+      unsafe c.pointee.lease = Writing.message(lease)
+    }
+    if !currentOptions.isEmpty {
+      unsafe c.pointee.n_current_options = currentOptions.count
+      unsafe c.pointee.current_options = Writing.labels(currentOptions, Carillon__V1__StopOrder__CurrentOptionsEntry.self) { entry, key, value in
+        unsafe carillon__v1__stop_order__current_options_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    unsafe c.pointee.takeover = takeover ? 1 : 0
+    unsafe c.pointee.elsewhere = elsewhere ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("lease", lease)
+    writer.field("currentOptions", labels: currentOptions)
+    writer.field("takeover", takeover)
+    writer.field("elsewhere", elsewhere)
     writer.endObject()
   }
 }
@@ -2095,7 +2215,7 @@ extension Launch: @unsafe ProtobufCBacked {
 extension SharedWorkspace: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SharedWorkspace
   public static var typeName: String { "carillon.v1.SharedWorkspace" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__shared_workspace()
   }
@@ -2145,7 +2265,7 @@ extension SharedWorkspace: @unsafe ProtobufCBacked {
 extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckWorkspacesRequest
   public static var typeName: String { "carillon.v1.CheckWorkspacesRequest" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_workspaces_request()
   }
@@ -2192,7 +2312,7 @@ extension CheckWorkspacesRequest: @unsafe ProtobufCBacked {
 extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckWorkspacesResponse
   public static var typeName: String { "carillon.v1.CheckWorkspacesResponse" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_workspaces_response()
   }
@@ -2242,7 +2362,7 @@ extension CheckWorkspacesResponse: @unsafe ProtobufCBacked {
 extension Welcome: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -2336,7 +2456,7 @@ extension Welcome: @unsafe ProtobufCBacked {
 extension Lease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -2416,6 +2536,8 @@ extension Lease: @unsafe ProtobufCBacked {
     if unsafe c.pointee.item.len > 0 { self.item = unsafe Reading.bytes(c.pointee.item) }
     self.runOutcome = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.run_outcome.rawValue))
     if unsafe c.pointee.run.len > 0 { self.run = try unsafe Reading.text(c.pointee.run, "run") }
+    self.uncountedAttempts = unsafe c.pointee.uncounted_attempts
+    self.maxResultBytes = unsafe c.pointee.max_result_bytes
   }
 
   @inline(never)
@@ -2544,6 +2666,8 @@ extension Lease: @unsafe ProtobufCBacked {
     if !run.isEmpty {
       unsafe c.pointee.run = Writing.bytes(run)
     }
+    unsafe c.pointee.uncounted_attempts = uncountedAttempts
+    unsafe c.pointee.max_result_bytes = maxResultBytes
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2592,6 +2716,8 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("item", json: item, contentType: "")
     writer.field("runOutcome", runOutcome)
     writer.field("run", run)
+    writer.field("uncountedAttempts", uncountedAttempts)
+    writer.field("maxResultBytes", maxResultBytes)
     writer.endObject()
   }
 }
@@ -2599,7 +2725,7 @@ extension Lease: @unsafe ProtobufCBacked {
 extension ChildResult: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -2680,7 +2806,7 @@ extension ChildResult: @unsafe ProtobufCBacked {
 extension ListChildResultsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsRequest
   public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_request()
   }
@@ -2732,7 +2858,7 @@ extension ListChildResultsRequest: @unsafe ProtobufCBacked {
 extension ListChildResultsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListChildResultsResponse
   public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
-  public static var rules: MessageRules { MessageRules(172) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_child_results_response()
   }
@@ -2779,7 +2905,7 @@ extension ListChildResultsResponse: @unsafe ProtobufCBacked {
 extension Complete: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(173) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -2812,6 +2938,7 @@ extension Complete: @unsafe ProtobufCBacked {
       self.report = try unsafe Reading.message(c.pointee.report, "report")
     }
     self.exitCode = unsafe c.pointee.exit_code
+    if unsafe c.pointee.unreadable.len > 0 { self.unreadable = try unsafe Reading.text(c.pointee.unreadable, "unreadable") }
   }
 
   @inline(never)
@@ -2839,6 +2966,9 @@ extension Complete: @unsafe ProtobufCBacked {
       unsafe c.pointee.report = Writing.message(report)
     }
     unsafe c.pointee.exit_code = exitCode
+    if !unreadable.isEmpty {
+      unsafe c.pointee.unreadable = Writing.bytes(unreadable)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2851,6 +2981,7 @@ extension Complete: @unsafe ProtobufCBacked {
     writer.field("enqueues", enqueues)
     writer.field("report", report)
     writer.field("exitCode", exitCode)
+    writer.field("unreadable", unreadable)
     writer.endObject()
   }
 }
@@ -2858,7 +2989,7 @@ extension Complete: @unsafe ProtobufCBacked {
 extension Fail: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(174) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2904,6 +3035,7 @@ extension Fail: @unsafe ProtobufCBacked {
       self.report = try unsafe Reading.message(c.pointee.report, "report")
     }
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    if unsafe c.pointee.unreadable.len > 0 { self.unreadable = try unsafe Reading.text(c.pointee.unreadable, "unreadable") }
   }
 
   @inline(never)
@@ -2953,6 +3085,9 @@ extension Fail: @unsafe ProtobufCBacked {
     if !reason.isEmpty {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
+    if !unreadable.isEmpty {
+      unsafe c.pointee.unreadable = Writing.bytes(unreadable)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2979,6 +3114,7 @@ extension Fail: @unsafe ProtobufCBacked {
     writer.field("events", events)
     writer.field("report", report)
     writer.field("reason", reason)
+    writer.field("unreadable", unreadable)
     writer.endObject()
   }
 }
@@ -2986,7 +3122,7 @@ extension Fail: @unsafe ProtobufCBacked {
 extension Hold: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -3033,7 +3169,7 @@ extension Hold: @unsafe ProtobufCBacked {
 extension AttemptReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(176) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -3109,7 +3245,7 @@ extension AttemptReport: @unsafe ProtobufCBacked {
 extension LogChunk: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(177) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -3182,7 +3318,7 @@ extension LogChunk: @unsafe ProtobufCBacked {
 extension LogLines: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(178) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -3224,7 +3360,7 @@ extension LogLines: @unsafe ProtobufCBacked {
 extension Extend: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(179) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -3271,7 +3407,7 @@ extension Extend: @unsafe ProtobufCBacked {
 extension ProgressReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(180) }
+  public static var rules: MessageRules { MessageRules(181) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -3326,7 +3462,7 @@ extension ProgressReport: @unsafe ProtobufCBacked {
 extension WorkRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(181) }
+  public static var rules: MessageRules { MessageRules(182) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -3446,7 +3582,7 @@ extension WorkRequest: @unsafe ProtobufCBacked {
 extension WorkRequest.Credit: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(182) }
+  public static var rules: MessageRules { MessageRules(183) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -3483,7 +3619,7 @@ extension WorkRequest.Credit: @unsafe ProtobufCBacked {
 extension WorkRequest.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(183) }
+  public static var rules: MessageRules { MessageRules(184) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -3530,7 +3666,7 @@ extension WorkRequest.Beat: @unsafe ProtobufCBacked {
 extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(184) }
+  public static var rules: MessageRules { MessageRules(185) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -3577,7 +3713,7 @@ extension WorkRequest.Goodbye: @unsafe ProtobufCBacked {
 extension WorkResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(185) }
+  public static var rules: MessageRules { MessageRules(186) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -3669,7 +3805,7 @@ extension WorkResponse: @unsafe ProtobufCBacked {
 extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(186) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -3724,7 +3860,7 @@ extension WorkResponse.Cancel: @unsafe ProtobufCBacked {
 extension WorkResponse.Result: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(187) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -3779,7 +3915,7 @@ extension WorkResponse.Result: @unsafe ProtobufCBacked {
 extension WorkResponse.Results: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(188) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -3821,7 +3957,7 @@ extension WorkResponse.Results: @unsafe ProtobufCBacked {
 extension WorkResponse.Beat: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(189) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -3844,6 +3980,9 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
       self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
     }
     self.machineVersion = unsafe c.pointee.machine_version
+    if unsafe c.pointee.n_stops > 0 {
+      self.stops = try unsafe Reading.messages(c.pointee.n_stops, c.pointee.stops, "stops")
+    }
   }
 
   @inline(never)
@@ -3854,6 +3993,10 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
       unsafe c.pointee.capabilities = Writing.message(capabilities)
     }
     unsafe c.pointee.machine_version = machineVersion
+    if !stops.isEmpty {
+      unsafe c.pointee.n_stops = stops.count
+      unsafe c.pointee.stops = Writing.messages(stops)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3861,6 +4004,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
     writer.field("confirmedSequence", confirmedSequence)
     writer.field("capabilities", capabilities)
     writer.field("machineVersion", machineVersion)
+    writer.field("stops", stops)
     writer.endObject()
   }
 }
@@ -3868,7 +4012,7 @@ extension WorkResponse.Beat: @unsafe ProtobufCBacked {
 extension WorkResponse.Drain: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(190) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -3912,7 +4056,7 @@ extension WorkResponse.Drain: @unsafe ProtobufCBacked {
 extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(191) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -3961,7 +4105,7 @@ extension WorkResponse.Redirect: @unsafe ProtobufCBacked {
 extension OpenSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(192) }
+  public static var rules: MessageRules { MessageRules(193) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -4002,7 +4146,7 @@ extension OpenSessionRequest: @unsafe ProtobufCBacked {
 extension OpenSessionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(193) }
+  public static var rules: MessageRules { MessageRules(194) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -4043,7 +4187,7 @@ extension OpenSessionResponse: @unsafe ProtobufCBacked {
 extension KeepAliveRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(194) }
+  public static var rules: MessageRules { MessageRules(195) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -4093,7 +4237,7 @@ extension KeepAliveRequest: @unsafe ProtobufCBacked {
 extension KeepAliveResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(195) }
+  public static var rules: MessageRules { MessageRules(196) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -4147,7 +4291,7 @@ extension KeepAliveResponse: @unsafe ProtobufCBacked {
 extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(196) }
+  public static var rules: MessageRules { MessageRules(197) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -4205,7 +4349,7 @@ extension LeaseExecutionsRequest: @unsafe ProtobufCBacked {
 extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(197) }
+  public static var rules: MessageRules { MessageRules(198) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -4262,7 +4406,7 @@ extension LeaseExecutionsResponse: @unsafe ProtobufCBacked {
 extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(198) }
+  public static var rules: MessageRules { MessageRules(199) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -4311,7 +4455,7 @@ extension ExtendLeaseRequest: @unsafe ProtobufCBacked {
 extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(199) }
+  public static var rules: MessageRules { MessageRules(200) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -4350,7 +4494,7 @@ extension ExtendLeaseResponse: @unsafe ProtobufCBacked {
 extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(200) }
+  public static var rules: MessageRules { MessageRules(201) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -4400,7 +4544,7 @@ extension CompleteExecutionRequest: @unsafe ProtobufCBacked {
 extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(201) }
+  public static var rules: MessageRules { MessageRules(202) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -4445,7 +4589,7 @@ extension CompleteExecutionResponse: @unsafe ProtobufCBacked {
 extension FailExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(202) }
+  public static var rules: MessageRules { MessageRules(203) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -4494,7 +4638,7 @@ extension FailExecutionRequest: @unsafe ProtobufCBacked {
 extension FailExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(203) }
+  public static var rules: MessageRules { MessageRules(204) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -4536,7 +4680,7 @@ extension FailExecutionResponse: @unsafe ProtobufCBacked {
 extension AppendLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(204) }
+  public static var rules: MessageRules { MessageRules(205) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -4585,7 +4729,7 @@ extension AppendLogsRequest: @unsafe ProtobufCBacked {
 extension AppendLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(205) }
+  public static var rules: MessageRules { MessageRules(206) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -4625,7 +4769,7 @@ extension AppendLogsResponse: @unsafe ProtobufCBacked {
 extension ReportProgressRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(206) }
+  public static var rules: MessageRules { MessageRules(207) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -4674,7 +4818,7 @@ extension ReportProgressRequest: @unsafe ProtobufCBacked {
 extension ReportProgressResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(207) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -4711,7 +4855,7 @@ extension ReportProgressResponse: @unsafe ProtobufCBacked {
 extension CloseSessionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -4773,7 +4917,7 @@ extension CloseSessionRequest: @unsafe ProtobufCBacked {
 extension CrashReport: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CrashReport
   public static var typeName: String { "carillon.v1.CrashReport" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__crash_report()
   }
@@ -4831,7 +4975,7 @@ extension CrashReport: @unsafe ProtobufCBacked {
 extension Worker: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4999,7 +5143,7 @@ extension Worker: @unsafe ProtobufCBacked {
 extension ListWorkersRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -5051,7 +5195,7 @@ extension ListWorkersRequest: @unsafe ProtobufCBacked {
 extension ListWorkersResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -5113,7 +5257,7 @@ extension ListWorkersResponse: @unsafe ProtobufCBacked {
 extension GetWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -5152,7 +5296,7 @@ extension GetWorkerRequest: @unsafe ProtobufCBacked {
 extension DrainWorkerRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

@@ -63,6 +63,13 @@ extension Comments {
     carillon.v1.AcknowledgeRequest.up_to_offset Acknowledges all events up to and including this offset. It requires the mode STRICT.
     carillon.v1.AcknowledgeResponse.acknowledged_offset The consumer's `acknowledged_offset` after the call.
     carillon.v1.AcknowledgeResponse.unknown The deliveries that were no longer outstanding, and were ignored.
+    carillon.v1.AddHostRequest.connection How workers reach the host. Required.
+    carillon.v1.AddHostRequest.host The name of the host. Required.
+    carillon.v1.AddHostRequest.labels The host's labels, which placements select by.
+    carillon.v1.AddHostRequest.replace If true, a host that has already been added is replaced. Otherwise the call fails with ALREADY_EXISTS, unless it would change nothing.
+    carillon.v1.AddHostRequest.validate_only If true, the request is checked but nothing is changed or tested.
+    carillon.v1.AddHostResponse.test_execution The ID of the execution that tests the connection.
+    carillon.v1.AddHostResponse.warnings Human-readable warnings, such as that jobs can read the host's key.
     carillon.v1.AddMemberRequest.address The address of the new node, as `HOST:PORT`. Required.
     carillon.v1.AddMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.AddMemberRequest.learner If true, the node remains a learner until PromoteMember is called.
@@ -254,7 +261,7 @@ extension Comments {
     carillon.v1.Capabilities The runtimes, features and users that a worker's host supports. They may change during a session.
     carillon.v1.Capabilities.boot_id An identifier that changes each time the host boots.
     carillon.v1.Capabilities.boot_time When the host booted. For a host that is new to the cluster, this time shows whether a job already existed before the boot.
-    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`.
+    carillon.v1.Capabilities.features The other features that a job may need: `commands`, `launch` (the worker honours `Lease.launch`), `secrets`, `masking`, `sandbox`, and `keep-background`, `success-exit-codes`, `reuse`, `workspace` and `parameters` (the worker honours those fields of `Launch`). For jobs with strict limits, the list also names the limits that the worker enforces: `memory`, `processes`, `cpu` and `scratch`. Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`.
     carillon.v1.Capabilities.runtimes The available runtimes, named as in `Job.runtime`. A job that needs another runtime goes to this worker only if the worker names the job's handler.
     carillon.v1.Capabilities.users The users as which the worker can run a handler, with its default user first. `*` means any user.
     carillon.v1.CertificateTerm The validity period of a certificate.
@@ -403,6 +410,7 @@ extension Comments {
     carillon.v1.Complete.report The worker's measurements of the attempt.
     carillon.v1.Complete.result The output of the handler, up to the size in the setting `result_bytes`.
     carillon.v1.Complete.token The fencing token of the lease.
+    carillon.v1.Complete.unreadable Set by a gateway to the reason why it could not translate the worker's report. The cluster rejects the report with this message, and so knows that the handler has returned.
     carillon.v1.CompleteExecutionRequest.complete The report on the attempt.
     carillon.v1.CompleteExecutionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
     carillon.v1.CompleteExecutionRequest.session The ID of the worker's session.
@@ -415,6 +423,10 @@ extension Comments {
     carillon.v1.ConfirmTimeRequest.validate_only If true, the two times are returned but nothing is changed.
     carillon.v1.ConfirmTimeResponse.previous_time The cluster's time when the call arrived.
     carillon.v1.ConfirmTimeResponse.time The time on the leader's system clock at the same moment.
+    carillon.v1.ConnectionTest The test of a host's connection, which runs the command `true` there.
+    carillon.v1.ConnectionTest.end_time When the last test ended.
+    carillon.v1.ConnectionTest.error Why the host cannot be used. It names the host and the cause, and is empty after a successful test.
+    carillon.v1.ConnectionTest.execution The ID of the execution of the test that is in progress, if there is one.
     carillon.v1.ConsumeRequest A message from the client on the Consume stream.
     carillon.v1.ConsumeRequest.Credit Allows the cluster to send more deliveries.
     carillon.v1.ConsumeRequest.Credit.count The number of deliveries that is added to the stream's credit.
@@ -624,6 +636,11 @@ extension Comments {
     carillon.v1.DownloadBundleResponse.data The next chunk of the archive.
     carillon.v1.DownloadBundleResponse.offset The offset of `data` within the archive.
     carillon.v1.DownloadBundleResponse.size The size of the whole archive, in bytes.
+    carillon.v1.DrainHostRequest.hold_steps If true, the flows that have begun on the host start no further steps there. They move to another host if they can, and otherwise wait. By default, they finish first.
+    carillon.v1.DrainHostRequest.host The name of the host.
+    carillon.v1.DrainHostRequest.note The reason for the maintenance, at most 1,024 bytes.
+    carillon.v1.DrainHostRequest.permanent If true, the maintenance is meant to last, so it is not reported as forgotten. It cannot be combined with `until_time`.
+    carillon.v1.DrainHostRequest.until_time When the maintenance ends, at most 366 days from now. The host's alerts are silenced until then. A maintenance without an end lasts until ResumeHost, and silences nothing.
     carillon.v1.DrainWorkerRequest.deadline How long the running attempts may continue before they are interrupted, at most 30 days. By default, there is no limit.
     carillon.v1.DrainWorkerRequest.note The reason for the drain.
     carillon.v1.DrainWorkerRequest.undo If true, the drain is cancelled and the worker receives work again.
@@ -843,6 +860,7 @@ extension Comments {
     carillon.v1.Execution.progress The progress that the handler last reported.
     carillon.v1.Execution.queue The name of the execution's queue.
     carillon.v1.Execution.redacted Masking leaves a marker in the text itself, so no list is needed.
+    carillon.v1.Execution.report_error Why the cluster has not accepted the report of the current attempt, whose handler has ended. The execution stays RUNNING while its worker repeats or corrects the report.
     carillon.v1.Execution.requeued_as The ID of the execution that repeats this one.
     carillon.v1.Execution.requeued_from The ID of the execution that this one repeats.
     carillon.v1.Execution.result The output that the handler returned.
@@ -935,6 +953,7 @@ extension Comments {
     carillon.v1.Fail.signal The number of the signal that ended the process, or 0.
     carillon.v1.Fail.snooze Run the execution again after this delay. The attempt does not count against the retries.
     carillon.v1.Fail.token The fencing token of the lease.
+    carillon.v1.Fail.unreadable Set by a gateway, like `Complete.unreadable`.
     carillon.v1.FailExecutionRequest.fail The report on the attempt.
     carillon.v1.FailExecutionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
     carillon.v1.FailExecutionRequest.session The ID of the worker's session.
@@ -1119,23 +1138,43 @@ extension Comments {
     carillon.v1.HoldRecord.start_time When the hold began.
     carillon.v1.HoldRecord.until_time When the hold ends.
     carillon.v1.Host A machine, identified by the `host` label of its workers.
+    carillon.v1.Host.Work An attempt that needs the host, or a run of a flow that has begun there and has steps left for it.
+    carillon.v1.Host.Work.execution The ID of the execution.
+    carillon.v1.Host.Work.job The name of the job.
+    carillon.v1.Host.Work.obstacle A human-readable reason why the work cannot end by itself, such as a pending approval.
+    carillon.v1.Host.Work.start_time When the attempt or run began.
+    carillon.v1.Host.Work.usual_end_time When the work ends if it takes its usual duration. It is absent if that duration is unknown.
     carillon.v1.Host.away_reason The reason why the host is away.
     carillon.v1.Host.away_time When the host went away. It is absent while the host is online.
     carillon.v1.Host.boot_time When the host last booted.
     carillon.v1.Host.capacity The number of attempts that the host's workers can run at the same time.
+    carillon.v1.Host.connection How workers reach the host, if it was added with AddHost. `labels` then has the labels of that call.
+    carillon.v1.Host.connection_test The state of the connection's test, if the host has a connection.
     carillon.v1.Host.create_time When the host was added to the list.
+    carillon.v1.Host.drained Output only. If true, nothing runs on the host, and nothing starts there until its maintenance ends.
     carillon.v1.Host.expire_time When a host that is away is removed from the list automatically. It is absent if the host stays until ForgetHost is called.
-    carillon.v1.Host.jobs The jobs whose placement names this host, at most 100. Only GetHost sets this field.
+    carillon.v1.Host.jobs The jobs that are placed on this host by name or label, at most 100. Only GetHost sets this field.
     carillon.v1.Host.labels The labels of the host's newest worker.
+    carillon.v1.Host.maintenance Output only. The host's maintenance. It is absent while the host is in service.
     carillon.v1.Host.name The name of the host.
     carillon.v1.Host.running The number of attempts that the cluster considers to be running on the host.
     carillon.v1.Host.software_version The software version of the host's newest worker.
     carillon.v1.Host.state Whether the host is online.
+    carillon.v1.Host.work Output only. The work that a drain waits for, oldest first and at most 100. Only GetHost and PreviewDrain set this field.
     carillon.v1.Host.workers The names of the host's workers, at most 100. For a host that is away, these are its last workers.
+    carillon.v1.HostConnection How workers run commands on a host that has no worker of its own.
+    carillon.v1.HostConnection.launcher The name of the launcher, such as `ssh`. Required.
+    carillon.v1.HostConnection.options The launcher's options. For `ssh`, the option `host` defaults to the name of the host.
+    carillon.v1.HostConnection.secret The secret with the private key, which the launcher receives and the command does not. If the secret is limited to modules, only their jobs run on the host.
+    carillon.v1.HostConnection.worker_selector Selects the workers that may connect to the host, like `Placement.required`. By default, every worker that offers the launcher may.
     carillon.v1.HostService Reports which hosts are online or away.
-    carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from future runs on multiple hosts. The host is listed again if it returns.
+    carillon.v1.HostService.AddHost Adds a host that workers reach through a launcher, or replaces its labels and connection. The cluster then tests the connection: call GetHost until `connection_test.execution` is empty.
+    carillon.v1.HostService.DrainHost Puts a host into maintenance, in which it gets no new work, even after a restart. For a host that is already in maintenance, it changes only the fields that the request sets.
+    carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from future runs on multiple hosts. The host is listed again if it returns. Removing a host that was added with AddHost requires the admin role.
     carillon.v1.HostService.GetHost Returns a host.
     carillon.v1.HostService.ListHosts Lists the hosts that have a worker and those that are away, ordered by name.
+    carillon.v1.HostService.PreviewDrain Returns what a maintenance of the host would disturb, and when it would disturb nothing. It considers only the jobs that the caller may see.
+    carillon.v1.HostService.ResumeHost Ends a host's maintenance, if it has one.
     carillon.v1.Incident The problems that have one cause and are reported together. An incident is about a job if `job` is set, otherwise about a host if `host` is set, and otherwise about the cluster.
     carillon.v1.Incident.acknowledge_time When the incident was acknowledged. It is absent if the incident is not acknowledged.
     carillon.v1.Incident.acknowledged_by The principal that acknowledged the incident.
@@ -1364,7 +1403,9 @@ extension Comments {
     carillon.v1.Launch Describes how to start the process of an attempt. Each field has the same meaning as the field of that name in `Job`.
     carillon.v1.Launch.collect_outputs Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature `outputs` reads them from the file `$CARILLON_OUTPUT`.
     carillon.v1.Launch.flow_parameter_schemas The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job. The payload must satisfy them too.
+    carillon.v1.Launch.idempotency_key The launcher's idempotency key, if the execution belongs to a scheduled run. A restored cluster that repeats the run sends the same key. If it is empty, the worker derives a key from the execution.
     carillon.v1.Launch.job_id The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
+    carillon.v1.Launch.launch_id The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it is empty, the worker chooses one.
     carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
     carillon.v1.Launch.shared_workspace The workspace of the attempt's run. If it is absent although `workspace` is set, the attempt gets an empty directory of its own.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
@@ -1395,6 +1436,7 @@ extension Comments {
     carillon.v1.Lease.logs The limit on the size of the attempt's log.
     carillon.v1.Lease.masking The job's masking policy, combined with the cluster's rules.
     carillon.v1.Lease.max_attempts The maximum number of attempts: the first attempt plus the retries.
+    carillon.v1.Lease.max_result_bytes The maximum size of the result, in bytes. If it is 0, the limit is 1 MiB.
     carillon.v1.Lease.module The name of the job's module, if it has one.
     carillon.v1.Lease.origin What created the execution.
     carillon.v1.Lease.parent The ID of the parent execution, if there is one.
@@ -1411,6 +1453,7 @@ extension Comments {
     carillon.v1.Lease.timeout The maximum duration of the attempt.
     carillon.v1.Lease.token The fencing token, which increases with every lease. Each report on the attempt must include it.
     carillon.v1.Lease.trace The trace that the execution belongs to.
+    carillon.v1.Lease.uncounted_attempts The number of earlier attempts that used no retry, such as snoozed and lost ones. This attempt is the last one if `attempt - uncounted_attempts >= max_attempts`.
     carillon.v1.Lease.without_contact How long the attempt may continue after the last confirmed renewal, in addition to the session's `ttl`. The cluster keeps the session and this lease for the same time.
     carillon.v1.LeaseExecutionsRequest.count The maximum number of leases to return. The default is 1.
     carillon.v1.LeaseExecutionsRequest.held All leases that the worker holds. The cluster takes back any lease that is missing here, because the response that granted it may have been lost.
@@ -1504,7 +1547,7 @@ extension Comments {
     carillon.v1.ListHoldsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
     carillon.v1.ListHoldsResponse.holds The holds in this page.
     carillon.v1.ListHoldsResponse.next_page_token The token for the next page. It is empty on the last page.
-    carillon.v1.ListHostsRequest.filter A filter expression over `name`, `state`, `away_time` and `labels.KEY`, such as `state = AWAY`.
+    carillon.v1.ListHostsRequest.filter A filter expression over `name`, `state`, `away_time`, `maintenance` and `labels.KEY`, such as `state = AWAY`.
     carillon.v1.ListHostsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
     carillon.v1.ListHostsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
     carillon.v1.ListHostsResponse.counts The number of hosts that are ONLINE and AWAY, regardless of the filter.
@@ -1721,7 +1764,7 @@ extension Comments {
     carillon.v1.Module.Listener.predicate The filter that the events must match, which is `filter` in the manifest.
     carillon.v1.Module.Listener.reenter How many times the listener may run again within one chain of causes.
     carillon.v1.Module.Route A hook, which turns an HTTP request into an event.
-    carillon.v1.Module.Route.dedup_pointers JSON pointers to the values that identify a duplicate. Calls with equal values publish only one event within `dedup_window`. If the list is empty, the whole payload is compared.
+    carillon.v1.Module.Route.dedup_pointers The values that identify a duplicate, as JSON pointers or `headers.NAME`. Calls with equal values publish only one event within `dedup_window`. If the list is empty, the sender's signed message ID is compared, or else the whole payload.
     carillon.v1.Module.Route.dedup_window How long after a call an equal call counts as a duplicate.
     carillon.v1.Module.Route.description A description of the hook.
     carillon.v1.Module.Route.event The name of the event that is published.
@@ -1928,6 +1971,13 @@ extension Comments {
     carillon.v1.PoolClaim The units of a pool that an execution holds while it runs.
     carillon.v1.PoolClaim.pool The name of the pool.
     carillon.v1.PoolClaim.units The number of units. The default is 1.
+    carillon.v1.PreviewDrainRequest.duration How long the maintenance would last, at most 366 days. The default is one hour.
+    carillon.v1.PreviewDrainRequest.host The name of the host.
+    carillon.v1.PreviewDrainResponse.host The host, with the work that is in progress there.
+    carillon.v1.PreviewDrainResponse.quiet_time The start of the first period of that duration in which no work needs the host, judged by the usual durations. It is absent if there is no such period before `search_end_time`.
+    carillon.v1.PreviewDrainResponse.run_count The number of such runs, counted up to 1,000.
+    carillon.v1.PreviewDrainResponse.runs The first 20 scheduled runs that no other host can serve, if the maintenance began now.
+    carillon.v1.PreviewDrainResponse.search_end_time The end of the search, which covers a week beyond the duration, or 1,000 scheduled runs.
     carillon.v1.PreviewRunRequest.command The request to run a one-off command.
     carillon.v1.PreviewRunRequest.request The request to run a job. Set either this field or `command`.
     carillon.v1.PreviewScheduleRequest.after_time The time after which the preview starts. The default is now.
@@ -1959,6 +2009,7 @@ extension Comments {
     carillon.v1.PublishEventsResponse.Item.executions The IDs of the executions that listeners created for the event.
     carillon.v1.PublishEventsResponse.Item.id The ID of the event.
     carillon.v1.PublishEventsResponse.Item.offset The offset of the event. It is 0 for a delayed event that has not been published yet.
+    carillon.v1.PublishEventsResponse.challenge A hook's answer to Slack's URL verification, which publishes no event.
     carillon.v1.PublishEventsResponse.items The result for each event, in the same order.
     carillon.v1.PurgeQueueRequest.filter A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
     carillon.v1.PurgeQueueRequest.queue The name of the queue.
@@ -2031,11 +2082,20 @@ extension Comments {
     carillon.v1.ReleaseDeliveriesRequest.marks The deliveries to hand back, at most 1,000. Their marks are no longer valid afterwards.
     carillon.v1.ReleaseDeliveriesResponse.unknown The deliveries that were no longer in flight, and were ignored.
     carillon.v1.ReleaseHoldRequest.hold The ID of the hold.
+    carillon.v1.ReleaseRequest.loss_time When the old cluster stopped. The runs that were scheduled up to this time are skipped as ALREADY_RAN, and `make_up` applies only to later ones. It must be between the backup and now.
     carillon.v1.ReleaseRequest.make_up Which of the scheduled runs since the backup are started. By default, each schedule's `catch_up` policy decides.
     carillon.v1.ReleaseRequest.rerun_running Must be true, except in a dry run. It confirms that the attempts that were running at the time of the backup end as LOST, and are retried according to their jobs' policies.
     carillon.v1.ReleaseRequest.validate_only If true, the response describes what would happen, but the cluster stays held.
+    carillon.v1.ReleaseResponse.PossibleRuns The runs of one schedule that the old cluster may have started after the backup.
+    carillon.v1.ReleaseResponse.PossibleRuns.count The number of runs.
+    carillon.v1.ReleaseResponse.PossibleRuns.first_time The scheduled time of the first run.
+    carillon.v1.ReleaseResponse.PossibleRuns.job The name of the job.
+    carillon.v1.ReleaseResponse.PossibleRuns.last_time The scheduled time of the last run.
+    carillon.v1.ReleaseResponse.PossibleRuns.schedule The name of the schedule.
     carillon.v1.ReleaseResponse.due_times The number of scheduled runs that have not been processed yet, apart from excluded ones.
     carillon.v1.ReleaseResponse.held Whether the cluster is still held.
+    carillon.v1.ReleaseResponse.possible_run_count The number of such runs of all schedules. `due_times` includes them.
+    carillon.v1.ReleaseResponse.possible_runs The runs that were scheduled up to `loss_time`, or up to now without it, for at most 1,000 schedules.
     carillon.v1.ReleaseResponse.range The period from the backup until this call.
     carillon.v1.ReleaseResponse.running The IDs of the first 1,000 executions that were running at the time of the backup.
     carillon.v1.ReleaseResponse.snapshot_time When the backup was taken.
@@ -2119,6 +2179,7 @@ extension Comments {
     carillon.v1.ResourceLimits.scratch_bytes The maximum size of an attempt's scratch directory.
     carillon.v1.ResourceLimits.strict Run only on hosts that can enforce all of the job's resource limits.
     carillon.v1.ResumeConsumerRequest.consumer The name of the consumer.
+    carillon.v1.ResumeHostRequest.host The name of the host.
     carillon.v1.ResumeQueueRequest.queue The name of the queue.
     carillon.v1.ResumeScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.Retention How long finished executions are kept.
@@ -2441,6 +2502,11 @@ extension Comments {
     carillon.v1.SkipDueTimesRequest.due_times Specific scheduled times to skip, at most 1,000. Use this field instead of `count`.
     carillon.v1.SkipDueTimesRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.SkipDueTimesRequest.undo If true, the call withdraws the skips of `due_times`, or reduces the count by `count`. If neither is set, it withdraws all skips.
+    carillon.v1.StopOrder Asks a worker to call a launcher's `stop`, for an attempt whose worker was lost, or for one of its own whose `stop` has failed. For a lost worker's attempt, the worker uses its own session to call ResolveSecrets, to report a `stop_error`, and to confirm the stop with a `Fail` that has the reason `STOP_CONFIRMED`.
+    carillon.v1.StopOrder.current_options The launcher options that a new attempt would get. The worker must use them only if they still refer to the place where the command was started.
+    carillon.v1.StopOrder.elsewhere Whether that worker may have been on another machine.
+    carillon.v1.StopOrder.lease The attempt, with the settings that it was started with.
+    carillon.v1.StopOrder.takeover Whether the attempt belongs to a lost worker.
     carillon.v1.SubscribeRequest.filter The events to send.
     carillon.v1.SubscribeRequest.history_only If true, the stream ends with the event that was the newest when the call arrived.
     carillon.v1.SubscribeRequest.offset The offset of the first event to send. 0 means the oldest stored event. If neither this field nor `start_time` is set, only new events are sent.
@@ -2681,6 +2747,7 @@ extension Comments {
     carillon.v1.WorkResponse.Beat.capabilities The capabilities that the cluster has recorded for the session, as in `Welcome`.
     carillon.v1.WorkResponse.Beat.confirmed_sequence The sequence number of the newest renewal that a quorum has confirmed.
     carillon.v1.WorkResponse.Beat.machine_version The cluster's machine version. Releases before 0.5.0 leave it at 0.
+    carillon.v1.WorkResponse.Beat.stops The attempts that this worker should stop now. Later responses repeat those that are still needed.
     carillon.v1.WorkResponse.Cancel A request to stop an attempt.
     carillon.v1.WorkResponse.Cancel.execution The ID of the execution.
     carillon.v1.WorkResponse.Cancel.grace The time between SIGTERM and SIGKILL.

@@ -1185,6 +1185,7 @@ class Execution(_Message):
     run_host: _b.str
     lost_hosts: _containers.RepeatedScalarFieldContainer[_b.str]
     stop_error: _b.str
+    report_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         id: _b.str | None = ...,
@@ -1260,6 +1261,7 @@ class Execution(_Message):
         run_host: _b.str | None = ...,
         lost_hosts: _t.Iterable[_b.str] | None = ...,
         stop_error: _b.str | None = ...,
+        report_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class FailedPart(_Message):
@@ -2574,6 +2576,7 @@ class Launch(_Message):
     success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
     launcher: _b.str
     launcher_options: _t.MutableMapping[_b.str, _b.str]
+    idempotency_key: _b.str
     reuse: _b.bool
     job_id: _b.str
     parameter_schema: _b.bytes
@@ -2581,6 +2584,7 @@ class Launch(_Message):
     workspace: _b.bool
     shared_workspace: _api.SharedWorkspace
     collect_outputs: _b.bool
+    launch_id: _b.str
     def __init__(_self, *,
         command: _b.str | None = ...,
         shell: _b.str | None = ...,
@@ -2595,6 +2599,7 @@ class Launch(_Message):
         success_exit_codes: _t.Iterable[_b.int] | None = ...,
         launcher: _b.str | None = ...,
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
+        idempotency_key: _b.str | None = ...,
         reuse: _b.bool | None = ...,
         job_id: _b.str | None = ...,
         parameter_schema: _b.bytes | None = ...,
@@ -2602,6 +2607,18 @@ class Launch(_Message):
         workspace: _b.bool | None = ...,
         shared_workspace: _api.SharedWorkspace | _b.dict[_b.str, _t.Any] | None = ...,
         collect_outputs: _b.bool | None = ...,
+        launch_id: _b.str | None = ...,
+    ) -> None: ...
+class StopOrder(_Message):
+    lease: _api.Lease
+    current_options: _t.MutableMapping[_b.str, _b.str]
+    takeover: _b.bool
+    elsewhere: _b.bool
+    def __init__(_self, *,
+        lease: _api.Lease | _b.dict[_b.str, _t.Any] | None = ...,
+        current_options: _t.Mapping[_b.str, _b.str] | None = ...,
+        takeover: _b.bool | None = ...,
+        elsewhere: _b.bool | None = ...,
     ) -> None: ...
 class SharedWorkspace(_Message):
     id: _b.str
@@ -2695,6 +2712,8 @@ class Lease(_Message):
     item: _b.bytes
     run_outcome: _b.int
     run: _b.str
+    uncounted_attempts: _b.int
+    max_result_bytes: _b.int
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2739,6 +2758,8 @@ class Lease(_Message):
         item: _b.bytes | None = ...,
         run_outcome: _b.int | _b.str | None = ...,
         run: _b.str | None = ...,
+        uncounted_attempts: _b.int | None = ...,
+        max_result_bytes: _b.int | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -2792,6 +2813,7 @@ class Complete(_Message):
     enqueues: _containers.RepeatedCompositeFieldContainer[_api.EnqueueRequest]
     report: _api.AttemptReport
     exit_code: _b.int
+    unreadable: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2801,6 +2823,7 @@ class Complete(_Message):
         enqueues: _t.Iterable[_api.EnqueueRequest | _b.dict[_b.str, _t.Any]] | None = ...,
         report: _api.AttemptReport | _b.dict[_b.str, _t.Any] | None = ...,
         exit_code: _b.int | None = ...,
+        unreadable: _b.str | None = ...,
     ) -> None: ...
 class Fail(_Message):
     execution: _b.str
@@ -2818,6 +2841,7 @@ class Fail(_Message):
     events: _containers.RepeatedCompositeFieldContainer[_api.EventDraft]
     report: _api.AttemptReport
     reason: _b.str
+    unreadable: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2834,6 +2858,7 @@ class Fail(_Message):
         events: _t.Iterable[_api.EventDraft | _b.dict[_b.str, _t.Any]] | None = ...,
         report: _api.AttemptReport | _b.dict[_b.str, _t.Any] | None = ...,
         reason: _b.str | None = ...,
+        unreadable: _b.str | None = ...,
     ) -> None: ...
 class Hold(_Message):
     Scope: _Enum
@@ -3005,10 +3030,12 @@ class WorkResponse(_Message):
         confirmed_sequence: _b.int
         capabilities: _api.Capabilities
         machine_version: _b.int
+        stops: _containers.RepeatedCompositeFieldContainer[_api.StopOrder]
         def __init__(_self, *,
             confirmed_sequence: _b.int | None = ...,
             capabilities: _api.Capabilities | _b.dict[_b.str, _t.Any] | None = ...,
             machine_version: _b.int | None = ...,
+            stops: _t.Iterable[_api.StopOrder | _b.dict[_b.str, _t.Any]] | None = ...,
         ) -> None: ...
     class Drain(_Message):
         deadline_time: _timestamp.Timestamp
@@ -3985,23 +4012,42 @@ class ReleaseRequest(_Message):
     validate_only: _b.bool
     make_up: _b.int
     rerun_running: _b.bool
+    loss_time: _timestamp.Timestamp
     def __init__(_self, *,
         validate_only: _b.bool | None = ...,
         make_up: _b.int | _b.str | None = ...,
         rerun_running: _b.bool | None = ...,
+        loss_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ReleaseResponse(_Message):
+    class PossibleRuns(_Message):
+        job: _b.str
+        schedule: _b.str
+        count: _b.int
+        first_time: _timestamp.Timestamp
+        last_time: _timestamp.Timestamp
+        def __init__(_self, *,
+            job: _b.str | None = ...,
+            schedule: _b.str | None = ...,
+            count: _b.int | None = ...,
+            first_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            last_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        ) -> None: ...
     held: _b.bool
     snapshot_time: _timestamp.Timestamp
     running: _containers.RepeatedScalarFieldContainer[_b.str]
     due_times: _b.int
     range: _api.TimeRange
+    possible_runs: _containers.RepeatedCompositeFieldContainer[_api.ReleaseResponse.PossibleRuns]
+    possible_run_count: _b.int
     def __init__(_self, *,
         held: _b.bool | None = ...,
         snapshot_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         running: _t.Iterable[_b.str] | None = ...,
         due_times: _b.int | None = ...,
         range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
+        possible_runs: _t.Iterable[_api.ReleaseResponse.PossibleRuns | _b.dict[_b.str, _t.Any]] | None = ...,
+        possible_run_count: _b.int | None = ...,
     ) -> None: ...
 class UpdateZonesRequest(_Message):
     bundle: _b.bytes
@@ -4103,8 +4149,10 @@ class PublishEventsResponse(_Message):
             duplicate: _b.bool | None = ...,
         ) -> None: ...
     items: _containers.RepeatedCompositeFieldContainer[_api.PublishEventsResponse.Item]
+    challenge: _b.str
     def __init__(_self, *,
         items: _t.Iterable[_api.PublishEventsResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
+        challenge: _b.str | None = ...,
     ) -> None: ...
 class GetEventRequest(_Message):
     event: _b.str
@@ -4757,6 +4805,21 @@ class Host(_Message):
     DISCONNECTED: _b.int
     LOST: _b.int
     SILENT: _b.int
+    UNREACHABLE: _b.int
+    NO_WORKER: _b.int
+    class Work(_Message):
+        execution: _b.str
+        job: _b.str
+        start_time: _timestamp.Timestamp
+        usual_end_time: _timestamp.Timestamp
+        obstacle: _b.str
+        def __init__(_self, *,
+            execution: _b.str | None = ...,
+            job: _b.str | None = ...,
+            start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            usual_end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            obstacle: _b.str | None = ...,
+        ) -> None: ...
     name: _b.str
     state: _b.int
     away_time: _timestamp.Timestamp
@@ -4768,8 +4831,13 @@ class Host(_Message):
     boot_time: _timestamp.Timestamp
     expire_time: _timestamp.Timestamp
     jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+    maintenance: _api.Pause
+    drained: _b.bool
+    work: _containers.RepeatedCompositeFieldContainer[_api.Host.Work]
     create_time: _timestamp.Timestamp
     labels: _t.MutableMapping[_b.str, _b.str]
+    connection: _api.HostConnection
+    connection_test: _api.ConnectionTest
     def __init__(_self, *,
         name: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -4782,8 +4850,53 @@ class Host(_Message):
         boot_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         expire_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         jobs: _t.Iterable[_b.str] | None = ...,
+        maintenance: _api.Pause | _b.dict[_b.str, _t.Any] | None = ...,
+        drained: _b.bool | None = ...,
+        work: _t.Iterable[_api.Host.Work | _b.dict[_b.str, _t.Any]] | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        connection: _api.HostConnection | _b.dict[_b.str, _t.Any] | None = ...,
+        connection_test: _api.ConnectionTest | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class HostConnection(_Message):
+    launcher: _b.str
+    options: _t.MutableMapping[_b.str, _b.str]
+    secret: _b.str
+    worker_selector: _b.str
+    def __init__(_self, *,
+        launcher: _b.str | None = ...,
+        options: _t.Mapping[_b.str, _b.str] | None = ...,
+        secret: _b.str | None = ...,
+        worker_selector: _b.str | None = ...,
+    ) -> None: ...
+class ConnectionTest(_Message):
+    execution: _b.str
+    end_time: _timestamp.Timestamp
+    error: _b.str
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+        end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        error: _b.str | None = ...,
+    ) -> None: ...
+class AddHostRequest(_Message):
+    host: _b.str
+    labels: _t.MutableMapping[_b.str, _b.str]
+    connection: _api.HostConnection
+    replace: _b.bool
+    validate_only: _b.bool
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        connection: _api.HostConnection | _b.dict[_b.str, _t.Any] | None = ...,
+        replace: _b.bool | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class AddHostResponse(_Message):
+    test_execution: _b.str
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        test_execution: _b.str | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class ListHostsRequest(_Message):
     page_size: _b.int
@@ -4809,6 +4922,44 @@ class GetHostRequest(_Message):
     host: _b.str
     def __init__(_self, *,
         host: _b.str | None = ...,
+    ) -> None: ...
+class DrainHostRequest(_Message):
+    host: _b.str
+    note: _b.str
+    until_time: _timestamp.Timestamp
+    permanent: _b.bool
+    hold_steps: _b.bool
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+        note: _b.str | None = ...,
+        until_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        permanent: _b.bool | None = ...,
+        hold_steps: _b.bool | None = ...,
+    ) -> None: ...
+class ResumeHostRequest(_Message):
+    host: _b.str
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+    ) -> None: ...
+class PreviewDrainRequest(_Message):
+    host: _b.str
+    duration: _duration.Duration
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+        duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class PreviewDrainResponse(_Message):
+    host: _api.Host
+    runs: _containers.RepeatedCompositeFieldContainer[_api.ForecastResponse.Item]
+    run_count: _b.int
+    quiet_time: _timestamp.Timestamp
+    search_end_time: _timestamp.Timestamp
+    def __init__(_self, *,
+        host: _api.Host | _b.dict[_b.str, _t.Any] | None = ...,
+        runs: _t.Iterable[_api.ForecastResponse.Item | _b.dict[_b.str, _t.Any]] | None = ...,
+        run_count: _b.int | None = ...,
+        quiet_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        search_end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ForgetHostRequest(_Message):
     host: _b.str
@@ -5594,6 +5745,9 @@ class Module(_Message):
         HMAC: _b.int
         GITLAB_TOKEN: _b.int
         STANDARD_WEBHOOKS: _b.int
+        STRIPE: _b.int
+        SLACK: _b.int
+        SVIX: _b.int
         route: _b.str
         event: _b.str
         role: _b.int
@@ -6727,6 +6881,10 @@ class ConsumerService:
 class HostService:
     ListHosts: _Method[ListHostsRequest, ListHostsResponse]
     GetHost: _Method[GetHostRequest, Host]
+    DrainHost: _Method[DrainHostRequest, Pause]
+    ResumeHost: _Method[ResumeHostRequest, _empty.Empty]
+    PreviewDrain: _Method[PreviewDrainRequest, PreviewDrainResponse]
+    AddHost: _Method[AddHostRequest, AddHostResponse]
     ForgetHost: _Method[ForgetHostRequest, ForgetHostResponse]
 
 class JobService:

@@ -139,6 +139,12 @@ void   carillon__v1__release_request__init
   static const Carillon__V1__ReleaseRequest init_value = CARILLON__V1__RELEASE_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__release_response__possible_runs__init
+                     (Carillon__V1__ReleaseResponse__PossibleRuns         *message)
+{
+  static const Carillon__V1__ReleaseResponse__PossibleRuns init_value = CARILLON__V1__RELEASE_RESPONSE__POSSIBLE_RUNS__INIT;
+  *message = init_value;
+}
 void   carillon__v1__release_response__init
                      (Carillon__V1__ReleaseResponse         *message)
 {
@@ -2734,7 +2740,7 @@ const ProtobufCEnumDescriptor carillon__v1__release_request__make_up__descriptor
   carillon__v1__release_request__make_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descriptors[4] =
 {
   {
     "validate_only",
@@ -2772,8 +2778,21 @@ static const ProtobufCFieldDescriptor carillon__v1__release_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "loss_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseRequest, loss_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__release_request__field_indices_by_name[] = {
+  3,   /* field[3] = loss_time */
   1,   /* field[1] = make_up */
   2,   /* field[2] = rerun_running */
   0,   /* field[0] = validate_only */
@@ -2781,7 +2800,7 @@ static const unsigned carillon__v1__release_request__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__release_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor =
 {
@@ -2791,14 +2810,104 @@ const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor =
   "Carillon__V1__ReleaseRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ReleaseRequest),
-  3,
+  4,
   carillon__v1__release_request__field_descriptors,
   carillon__v1__release_request__field_indices_by_name,
   1,  carillon__v1__release_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__release_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__release_response__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__release_response__possible_runs__field_descriptors[5] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse__PossibleRuns, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedule",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse__PossibleRuns, schedule),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse__PossibleRuns, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "first_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse__PossibleRuns, first_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse__PossibleRuns, last_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__release_response__possible_runs__field_indices_by_name[] = {
+  2,   /* field[2] = count */
+  3,   /* field[3] = first_time */
+  0,   /* field[0] = job */
+  4,   /* field[4] = last_time */
+  1,   /* field[1] = schedule */
+};
+static const ProtobufCIntRange carillon__v1__release_response__possible_runs__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__release_response__possible_runs__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReleaseResponse.PossibleRuns",
+  "PossibleRuns",
+  "Carillon__V1__ReleaseResponse__PossibleRuns",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReleaseResponse__PossibleRuns),
+  5,
+  carillon__v1__release_response__possible_runs__field_descriptors,
+  carillon__v1__release_response__possible_runs__field_indices_by_name,
+  1,  carillon__v1__release_response__possible_runs__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__release_response__possible_runs__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__release_response__field_descriptors[7] =
 {
   {
     "held",
@@ -2860,10 +2969,36 @@ static const ProtobufCFieldDescriptor carillon__v1__release_response__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "possible_runs",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ReleaseResponse, n_possible_runs),
+    offsetof(Carillon__V1__ReleaseResponse, possible_runs),
+    &carillon__v1__release_response__possible_runs__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "possible_run_count",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseResponse, possible_run_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__release_response__field_indices_by_name[] = {
   3,   /* field[3] = due_times */
   0,   /* field[0] = held */
+  6,   /* field[6] = possible_run_count */
+  5,   /* field[5] = possible_runs */
   4,   /* field[4] = range */
   2,   /* field[2] = running */
   1,   /* field[1] = snapshot_time */
@@ -2871,7 +3006,7 @@ static const unsigned carillon__v1__release_response__field_indices_by_name[] = 
 static const ProtobufCIntRange carillon__v1__release_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__release_response__descriptor =
 {
@@ -2881,7 +3016,7 @@ const ProtobufCMessageDescriptor carillon__v1__release_response__descriptor =
   "Carillon__V1__ReleaseResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ReleaseResponse),
-  5,
+  7,
   carillon__v1__release_response__field_descriptors,
   carillon__v1__release_response__field_indices_by_name,
   1,  carillon__v1__release_response__number_ranges,

@@ -627,7 +627,7 @@ const ProtobufCMessageDescriptor carillon__v1__publish_events_response__item__de
   (ProtobufCMessageInit) carillon__v1__publish_events_response__item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__field_descriptors[2] =
 {
   {
     "items",
@@ -641,14 +641,27 @@ static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "challenge",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PublishEventsResponse, challenge),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__publish_events_response__field_indices_by_name[] = {
+  1,   /* field[1] = challenge */
   0,   /* field[0] = items */
 };
 static const ProtobufCIntRange carillon__v1__publish_events_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__publish_events_response__descriptor =
 {
@@ -658,7 +671,7 @@ const ProtobufCMessageDescriptor carillon__v1__publish_events_response__descript
   "Carillon__V1__PublishEventsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__PublishEventsResponse),
-  1,
+  2,
   carillon__v1__publish_events_response__field_descriptors,
   carillon__v1__publish_events_response__field_indices_by_name,
   1,  carillon__v1__publish_events_response__number_ranges,

@@ -549,7 +549,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[77] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[78] =
 {
   {
     "id",
@@ -1475,6 +1475,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "report_error",
+    140,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, report_error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1531,6 +1543,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   45,   /* field[45] = progress */
   4,   /* field[4] = queue */
   56,   /* field[56] = redacted */
+  77,   /* field[77] = report_error */
   41,   /* field[41] = requeued_as */
   40,   /* field[40] = requeued_from */
   10,   /* field[10] = result */
@@ -1555,7 +1568,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   67,   /* field[67] = worker_host */
   68,   /* field[68] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[6 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
@@ -1563,7 +1576,8 @@ static const ProtobufCIntRange carillon__v1__execution__number_ranges[6 + 1] =
   { 85, 72 },
   { 89, 73 },
   { 100, 74 },
-  { 0, 77 }
+  { 140, 77 },
+  { 0, 78 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1573,10 +1587,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  77,
+  78,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  6,  carillon__v1__execution__number_ranges,
+  7,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -7,6 +7,12 @@
 #endif
 
 #include "carillon/v1/hosts.pb-c.h"
+void   carillon__v1__host__work__init
+                     (Carillon__V1__Host__Work         *message)
+{
+  static const Carillon__V1__Host__Work init_value = CARILLON__V1__HOST__WORK__INIT;
+  *message = init_value;
+}
 void   carillon__v1__host__labels_entry__init
                      (Carillon__V1__Host__LabelsEntry         *message)
 {
@@ -17,6 +23,42 @@ void   carillon__v1__host__init
                      (Carillon__V1__Host         *message)
 {
   static const Carillon__V1__Host init_value = CARILLON__V1__HOST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__host_connection__options_entry__init
+                     (Carillon__V1__HostConnection__OptionsEntry         *message)
+{
+  static const Carillon__V1__HostConnection__OptionsEntry init_value = CARILLON__V1__HOST_CONNECTION__OPTIONS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__host_connection__init
+                     (Carillon__V1__HostConnection         *message)
+{
+  static const Carillon__V1__HostConnection init_value = CARILLON__V1__HOST_CONNECTION__INIT;
+  *message = init_value;
+}
+void   carillon__v1__connection_test__init
+                     (Carillon__V1__ConnectionTest         *message)
+{
+  static const Carillon__V1__ConnectionTest init_value = CARILLON__V1__CONNECTION_TEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__add_host_request__labels_entry__init
+                     (Carillon__V1__AddHostRequest__LabelsEntry         *message)
+{
+  static const Carillon__V1__AddHostRequest__LabelsEntry init_value = CARILLON__V1__ADD_HOST_REQUEST__LABELS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__add_host_request__init
+                     (Carillon__V1__AddHostRequest         *message)
+{
+  static const Carillon__V1__AddHostRequest init_value = CARILLON__V1__ADD_HOST_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__add_host_response__init
+                     (Carillon__V1__AddHostResponse         *message)
+{
+  static const Carillon__V1__AddHostResponse init_value = CARILLON__V1__ADD_HOST_RESPONSE__INIT;
   *message = init_value;
 }
 void   carillon__v1__list_hosts_request__init
@@ -37,6 +79,30 @@ void   carillon__v1__get_host_request__init
   static const Carillon__V1__GetHostRequest init_value = CARILLON__V1__GET_HOST_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__drain_host_request__init
+                     (Carillon__V1__DrainHostRequest         *message)
+{
+  static const Carillon__V1__DrainHostRequest init_value = CARILLON__V1__DRAIN_HOST_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__resume_host_request__init
+                     (Carillon__V1__ResumeHostRequest         *message)
+{
+  static const Carillon__V1__ResumeHostRequest init_value = CARILLON__V1__RESUME_HOST_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__preview_drain_request__init
+                     (Carillon__V1__PreviewDrainRequest         *message)
+{
+  static const Carillon__V1__PreviewDrainRequest init_value = CARILLON__V1__PREVIEW_DRAIN_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__preview_drain_response__init
+                     (Carillon__V1__PreviewDrainResponse         *message)
+{
+  static const Carillon__V1__PreviewDrainResponse init_value = CARILLON__V1__PREVIEW_DRAIN_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__forget_host_request__init
                      (Carillon__V1__ForgetHostRequest         *message)
 {
@@ -49,6 +115,96 @@ void   carillon__v1__forget_host_response__init
   static const Carillon__V1__ForgetHostResponse init_value = CARILLON__V1__FORGET_HOST_RESPONSE__INIT;
   *message = init_value;
 }
+static const ProtobufCFieldDescriptor carillon__v1__host__work__field_descriptors[5] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host__Work, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host__Work, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host__Work, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usual_end_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host__Work, usual_end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "obstacle",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host__Work, obstacle),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__host__work__field_indices_by_name[] = {
+  0,   /* field[0] = execution */
+  1,   /* field[1] = job */
+  4,   /* field[4] = obstacle */
+  2,   /* field[2] = start_time */
+  3,   /* field[3] = usual_end_time */
+};
+static const ProtobufCIntRange carillon__v1__host__work__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__host__work__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Host.Work",
+  "Work",
+  "Carillon__V1__Host__Work",
+  "carillon.v1",
+  sizeof(Carillon__V1__Host__Work),
+  5,
+  carillon__v1__host__work__field_descriptors,
+  carillon__v1__host__work__field_indices_by_name,
+  1,  carillon__v1__host__work__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__host__work__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor carillon__v1__host__labels_entry__field_descriptors[2] =
 {
   {
@@ -130,22 +286,26 @@ const ProtobufCEnumDescriptor carillon__v1__host__state__descriptor =
   carillon__v1__host__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__host__away_reason__enum_values_by_number[4] =
+static const ProtobufCEnumValue carillon__v1__host__away_reason__enum_values_by_number[6] =
 {
   { "AWAY_REASON_UNSPECIFIED", "CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED", 0 },
   { "DISCONNECTED", "CARILLON__V1__HOST__AWAY_REASON__DISCONNECTED", 1 },
   { "LOST", "CARILLON__V1__HOST__AWAY_REASON__LOST", 2 },
   { "SILENT", "CARILLON__V1__HOST__AWAY_REASON__SILENT", 3 },
+  { "UNREACHABLE", "CARILLON__V1__HOST__AWAY_REASON__UNREACHABLE", 4 },
+  { "NO_WORKER", "CARILLON__V1__HOST__AWAY_REASON__NO_WORKER", 5 },
 };
 static const ProtobufCIntRange carillon__v1__host__away_reason__value_ranges[] = {
-{0, 0},{0, 4}
+{0, 0},{0, 6}
 };
-static const ProtobufCEnumValueIndex carillon__v1__host__away_reason__enum_values_by_name[4] =
+static const ProtobufCEnumValueIndex carillon__v1__host__away_reason__enum_values_by_name[6] =
 {
   { "AWAY_REASON_UNSPECIFIED", 0 },
   { "DISCONNECTED", 1 },
   { "LOST", 2 },
+  { "NO_WORKER", 5 },
   { "SILENT", 3 },
+  { "UNREACHABLE", 4 },
 };
 const ProtobufCEnumDescriptor carillon__v1__host__away_reason__descriptor =
 {
@@ -154,15 +314,15 @@ const ProtobufCEnumDescriptor carillon__v1__host__away_reason__descriptor =
   "AwayReason",
   "Carillon__V1__Host__AwayReason",
   "carillon.v1",
-  4,
+  6,
   carillon__v1__host__away_reason__enum_values_by_number,
-  4,
+  6,
   carillon__v1__host__away_reason__enum_values_by_name,
   1,
   carillon__v1__host__away_reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[13] =
+static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[18] =
 {
   {
     "name",
@@ -320,29 +480,96 @@ static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[13] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "maintenance",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, maintenance),
+    &carillon__v1__pause__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "drained",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, drained),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "work",
+    22,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Host, n_work),
+    offsetof(Carillon__V1__Host, work),
+    &carillon__v1__host__work__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "connection",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, connection),
+    &carillon__v1__host_connection__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "connection_test",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, connection_test),
+    &carillon__v1__connection_test__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__host__field_indices_by_name[] = {
   3,   /* field[3] = away_reason */
   2,   /* field[2] = away_time */
   8,   /* field[8] = boot_time */
   5,   /* field[5] = capacity */
+  16,   /* field[16] = connection */
+  17,   /* field[17] = connection_test */
   11,   /* field[11] = create_time */
+  14,   /* field[14] = drained */
   9,   /* field[9] = expire_time */
   10,   /* field[10] = jobs */
   12,   /* field[12] = labels */
+  13,   /* field[13] = maintenance */
   0,   /* field[0] = name */
   6,   /* field[6] = running */
   7,   /* field[7] = software_version */
   1,   /* field[1] = state */
+  15,   /* field[15] = work */
   4,   /* field[4] = workers */
 };
-static const ProtobufCIntRange carillon__v1__host__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__host__number_ranges[6 + 1] =
 {
   { 1, 0 },
   { 4, 1 },
   { 16, 11 },
   { 18, 12 },
-  { 0, 13 }
+  { 20, 13 },
+  { 30, 16 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
 {
@@ -352,11 +579,395 @@ const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
   "Carillon__V1__Host",
   "carillon.v1",
   sizeof(Carillon__V1__Host),
-  13,
+  18,
   carillon__v1__host__field_descriptors,
   carillon__v1__host__field_indices_by_name,
-  4,  carillon__v1__host__number_ranges,
+  6,  carillon__v1__host__number_ranges,
   (ProtobufCMessageInit) carillon__v1__host__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__host_connection__options_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostConnection__OptionsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostConnection__OptionsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__host_connection__options_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__host_connection__options_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__host_connection__options_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.HostConnection.OptionsEntry",
+  "OptionsEntry",
+  "Carillon__V1__HostConnection__OptionsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__HostConnection__OptionsEntry),
+  2,
+  carillon__v1__host_connection__options_entry__field_descriptors,
+  carillon__v1__host_connection__options_entry__field_indices_by_name,
+  1,  carillon__v1__host_connection__options_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__host_connection__options_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__host_connection__field_descriptors[4] =
+{
+  {
+    "launcher",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostConnection, launcher),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "options",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__HostConnection, n_options),
+    offsetof(Carillon__V1__HostConnection, options),
+    &carillon__v1__host_connection__options_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secret",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostConnection, secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "worker_selector",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostConnection, worker_selector),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__host_connection__field_indices_by_name[] = {
+  0,   /* field[0] = launcher */
+  1,   /* field[1] = options */
+  2,   /* field[2] = secret */
+  3,   /* field[3] = worker_selector */
+};
+static const ProtobufCIntRange carillon__v1__host_connection__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__host_connection__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.HostConnection",
+  "HostConnection",
+  "Carillon__V1__HostConnection",
+  "carillon.v1",
+  sizeof(Carillon__V1__HostConnection),
+  4,
+  carillon__v1__host_connection__field_descriptors,
+  carillon__v1__host_connection__field_indices_by_name,
+  1,  carillon__v1__host_connection__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__host_connection__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__connection_test__field_descriptors[3] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConnectionTest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "end_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConnectionTest, end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "error",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConnectionTest, error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__connection_test__field_indices_by_name[] = {
+  1,   /* field[1] = end_time */
+  2,   /* field[2] = error */
+  0,   /* field[0] = execution */
+};
+static const ProtobufCIntRange carillon__v1__connection_test__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__connection_test__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ConnectionTest",
+  "ConnectionTest",
+  "Carillon__V1__ConnectionTest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ConnectionTest),
+  3,
+  carillon__v1__connection_test__field_descriptors,
+  carillon__v1__connection_test__field_indices_by_name,
+  1,  carillon__v1__connection_test__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__connection_test__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__add_host_request__labels_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest__LabelsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest__LabelsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__add_host_request__labels_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__add_host_request__labels_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__add_host_request__labels_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AddHostRequest.LabelsEntry",
+  "LabelsEntry",
+  "Carillon__V1__AddHostRequest__LabelsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__AddHostRequest__LabelsEntry),
+  2,
+  carillon__v1__add_host_request__labels_entry__field_descriptors,
+  carillon__v1__add_host_request__labels_entry__field_indices_by_name,
+  1,  carillon__v1__add_host_request__labels_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__add_host_request__labels_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__add_host_request__field_descriptors[5] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "labels",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__AddHostRequest, n_labels),
+    offsetof(Carillon__V1__AddHostRequest, labels),
+    &carillon__v1__add_host_request__labels_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "connection",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest, connection),
+    &carillon__v1__host_connection__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "replace",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest, replace),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__add_host_request__field_indices_by_name[] = {
+  2,   /* field[2] = connection */
+  0,   /* field[0] = host */
+  1,   /* field[1] = labels */
+  3,   /* field[3] = replace */
+  4,   /* field[4] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__add_host_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__add_host_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AddHostRequest",
+  "AddHostRequest",
+  "Carillon__V1__AddHostRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__AddHostRequest),
+  5,
+  carillon__v1__add_host_request__field_descriptors,
+  carillon__v1__add_host_request__field_indices_by_name,
+  1,  carillon__v1__add_host_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__add_host_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__add_host_response__field_descriptors[2] =
+{
+  {
+    "test_execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostResponse, test_execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__AddHostResponse, n_warnings),
+    offsetof(Carillon__V1__AddHostResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__add_host_response__field_indices_by_name[] = {
+  0,   /* field[0] = test_execution */
+  1,   /* field[1] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__add_host_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__add_host_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AddHostResponse",
+  "AddHostResponse",
+  "Carillon__V1__AddHostResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__AddHostResponse),
+  2,
+  carillon__v1__add_host_response__field_descriptors,
+  carillon__v1__add_host_response__field_indices_by_name,
+  1,  carillon__v1__add_host_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__add_host_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__list_hosts_request__field_descriptors[3] =
@@ -536,6 +1147,275 @@ const ProtobufCMessageDescriptor carillon__v1__get_host_request__descriptor =
   carillon__v1__get_host_request__field_indices_by_name,
   1,  carillon__v1__get_host_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__get_host_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__drain_host_request__field_descriptors[5] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DrainHostRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DrainHostRequest, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "until_time",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DrainHostRequest, until_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "permanent",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DrainHostRequest, permanent),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "hold_steps",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DrainHostRequest, hold_steps),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__drain_host_request__field_indices_by_name[] = {
+  4,   /* field[4] = hold_steps */
+  0,   /* field[0] = host */
+  1,   /* field[1] = note */
+  3,   /* field[3] = permanent */
+  2,   /* field[2] = until_time */
+};
+static const ProtobufCIntRange carillon__v1__drain_host_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__drain_host_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DrainHostRequest",
+  "DrainHostRequest",
+  "Carillon__V1__DrainHostRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DrainHostRequest),
+  5,
+  carillon__v1__drain_host_request__field_descriptors,
+  carillon__v1__drain_host_request__field_indices_by_name,
+  1,  carillon__v1__drain_host_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__drain_host_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__resume_host_request__field_descriptors[1] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ResumeHostRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__resume_host_request__field_indices_by_name[] = {
+  0,   /* field[0] = host */
+};
+static const ProtobufCIntRange carillon__v1__resume_host_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__resume_host_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ResumeHostRequest",
+  "ResumeHostRequest",
+  "Carillon__V1__ResumeHostRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ResumeHostRequest),
+  1,
+  carillon__v1__resume_host_request__field_descriptors,
+  carillon__v1__resume_host_request__field_indices_by_name,
+  1,  carillon__v1__resume_host_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__resume_host_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__preview_drain_request__field_descriptors[2] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "duration",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainRequest, duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__preview_drain_request__field_indices_by_name[] = {
+  1,   /* field[1] = duration */
+  0,   /* field[0] = host */
+};
+static const ProtobufCIntRange carillon__v1__preview_drain_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__preview_drain_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.PreviewDrainRequest",
+  "PreviewDrainRequest",
+  "Carillon__V1__PreviewDrainRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__PreviewDrainRequest),
+  2,
+  carillon__v1__preview_drain_request__field_descriptors,
+  carillon__v1__preview_drain_request__field_indices_by_name,
+  1,  carillon__v1__preview_drain_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__preview_drain_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__preview_drain_response__field_descriptors[5] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainResponse, host),
+    &carillon__v1__host__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__PreviewDrainResponse, n_runs),
+    offsetof(Carillon__V1__PreviewDrainResponse, runs),
+    &carillon__v1__forecast_response__item__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run_count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainResponse, run_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "quiet_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainResponse, quiet_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "search_end_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewDrainResponse, search_end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__preview_drain_response__field_indices_by_name[] = {
+  0,   /* field[0] = host */
+  3,   /* field[3] = quiet_time */
+  2,   /* field[2] = run_count */
+  1,   /* field[1] = runs */
+  4,   /* field[4] = search_end_time */
+};
+static const ProtobufCIntRange carillon__v1__preview_drain_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__preview_drain_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.PreviewDrainResponse",
+  "PreviewDrainResponse",
+  "Carillon__V1__PreviewDrainResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__PreviewDrainResponse),
+  5,
+  carillon__v1__preview_drain_response__field_descriptors,
+  carillon__v1__preview_drain_response__field_indices_by_name,
+  1,  carillon__v1__preview_drain_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__preview_drain_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__forget_host_request__field_descriptors[1] =

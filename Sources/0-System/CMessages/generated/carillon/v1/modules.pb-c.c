@@ -848,22 +848,28 @@ const ProtobufCMessageDescriptor carillon__v1__module__emitter__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__emitter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__module__route__signature_scheme__enum_values_by_number[4] =
+static const ProtobufCEnumValue carillon__v1__module__route__signature_scheme__enum_values_by_number[7] =
 {
   { "SIGNATURE_SCHEME_UNSPECIFIED", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SIGNATURE_SCHEME_UNSPECIFIED", 0 },
   { "HMAC", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__HMAC", 1 },
   { "GITLAB_TOKEN", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__GITLAB_TOKEN", 2 },
   { "STANDARD_WEBHOOKS", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__STANDARD_WEBHOOKS", 3 },
+  { "STRIPE", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__STRIPE", 4 },
+  { "SLACK", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SLACK", 5 },
+  { "SVIX", "CARILLON__V1__MODULE__ROUTE__SIGNATURE_SCHEME__SVIX", 6 },
 };
 static const ProtobufCIntRange carillon__v1__module__route__signature_scheme__value_ranges[] = {
-{0, 0},{0, 4}
+{0, 0},{0, 7}
 };
-static const ProtobufCEnumValueIndex carillon__v1__module__route__signature_scheme__enum_values_by_name[4] =
+static const ProtobufCEnumValueIndex carillon__v1__module__route__signature_scheme__enum_values_by_name[7] =
 {
   { "GITLAB_TOKEN", 2 },
   { "HMAC", 1 },
   { "SIGNATURE_SCHEME_UNSPECIFIED", 0 },
+  { "SLACK", 5 },
   { "STANDARD_WEBHOOKS", 3 },
+  { "STRIPE", 4 },
+  { "SVIX", 6 },
 };
 const ProtobufCEnumDescriptor carillon__v1__module__route__signature_scheme__descriptor =
 {
@@ -872,9 +878,9 @@ const ProtobufCEnumDescriptor carillon__v1__module__route__signature_scheme__des
   "SignatureScheme",
   "Carillon__V1__Module__Route__SignatureScheme",
   "carillon.v1",
-  4,
+  7,
   carillon__v1__module__route__signature_scheme__enum_values_by_number,
-  4,
+  7,
   carillon__v1__module__route__signature_scheme__enum_values_by_name,
   1,
   carillon__v1__module__route__signature_scheme__value_ranges,

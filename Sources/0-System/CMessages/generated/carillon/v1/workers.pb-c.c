@@ -55,6 +55,18 @@ void   carillon__v1__launch__init
   static const Carillon__V1__Launch init_value = CARILLON__V1__LAUNCH__INIT;
   *message = init_value;
 }
+void   carillon__v1__stop_order__current_options_entry__init
+                     (Carillon__V1__StopOrder__CurrentOptionsEntry         *message)
+{
+  static const Carillon__V1__StopOrder__CurrentOptionsEntry init_value = CARILLON__V1__STOP_ORDER__CURRENT_OPTIONS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__stop_order__init
+                     (Carillon__V1__StopOrder         *message)
+{
+  static const Carillon__V1__StopOrder init_value = CARILLON__V1__STOP_ORDER__INIT;
+  *message = init_value;
+}
 void   carillon__v1__shared_workspace__init
                      (Carillon__V1__SharedWorkspace         *message)
 {
@@ -990,7 +1002,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__d
   (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[20] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[22] =
 {
   {
     "command",
@@ -1232,6 +1244,30 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[20
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "launch_id",
+    40,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, launch_id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "idempotency_key",
+    50,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, idempotency_key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   19,   /* field[19] = collect_outputs */
@@ -1239,10 +1275,12 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
   16,   /* field[16] = flow_parameter_schemas */
+  21,   /* field[21] = idempotency_key */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
   14,   /* field[14] = job_id */
   9,   /* field[9] = keep_background */
+  20,   /* field[20] = launch_id */
   11,   /* field[11] = launcher */
   12,   /* field[12] = launcher_options */
   15,   /* field[15] = parameter_schema */
@@ -1255,14 +1293,16 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   17,   /* field[17] = workspace */
   8,   /* field[8] = writable_paths */
 };
-static const ProtobufCIntRange carillon__v1__launch__number_ranges[5 + 1] =
+static const ProtobufCIntRange carillon__v1__launch__number_ranges[7 + 1] =
 {
   { 1, 0 },
   { 14, 11 },
   { 20, 15 },
   { 30, 17 },
   { 35, 19 },
-  { 0, 20 }
+  { 40, 20 },
+  { 50, 21 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1272,11 +1312,139 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  20,
+  22,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
-  5,  carillon__v1__launch__number_ranges,
+  7,  carillon__v1__launch__number_ranges,
   (ProtobufCMessageInit) carillon__v1__launch__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__stop_order__current_options_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__StopOrder__CurrentOptionsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__StopOrder__CurrentOptionsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__stop_order__current_options_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__stop_order__current_options_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__stop_order__current_options_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.StopOrder.CurrentOptionsEntry",
+  "CurrentOptionsEntry",
+  "Carillon__V1__StopOrder__CurrentOptionsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__StopOrder__CurrentOptionsEntry),
+  2,
+  carillon__v1__stop_order__current_options_entry__field_descriptors,
+  carillon__v1__stop_order__current_options_entry__field_indices_by_name,
+  1,  carillon__v1__stop_order__current_options_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__stop_order__current_options_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__stop_order__field_descriptors[4] =
+{
+  {
+    "lease",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__StopOrder, lease),
+    &carillon__v1__lease__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "current_options",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__StopOrder, n_current_options),
+    offsetof(Carillon__V1__StopOrder, current_options),
+    &carillon__v1__stop_order__current_options_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "takeover",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__StopOrder, takeover),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "elsewhere",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__StopOrder, elsewhere),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__stop_order__field_indices_by_name[] = {
+  1,   /* field[1] = current_options */
+  3,   /* field[3] = elsewhere */
+  0,   /* field[0] = lease */
+  2,   /* field[2] = takeover */
+};
+static const ProtobufCIntRange carillon__v1__stop_order__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__stop_order__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.StopOrder",
+  "StopOrder",
+  "Carillon__V1__StopOrder",
+  "carillon.v1",
+  sizeof(Carillon__V1__StopOrder),
+  4,
+  carillon__v1__stop_order__field_descriptors,
+  carillon__v1__stop_order__field_indices_by_name,
+  1,  carillon__v1__stop_order__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__stop_order__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__shared_workspace__field_descriptors[4] =
@@ -1690,7 +1858,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[44] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[46] =
 {
   {
     "execution",
@@ -2220,6 +2388,30 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[44]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "uncounted_attempts",
+    90,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, uncounted_attempts),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "max_result_bytes",
+    91,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, max_result_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -2249,6 +2441,7 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   27,   /* field[27] = logs */
   37,   /* field[37] = masking */
   8,   /* field[8] = max_attempts */
+  45,   /* field[45] = max_result_bytes */
   11,   /* field[11] = module */
   25,   /* field[25] = origin */
   30,   /* field[30] = parent */
@@ -2265,15 +2458,17 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   9,   /* field[9] = timeout */
   1,   /* field[1] = token */
   18,   /* field[18] = trace */
+  44,   /* field[44] = uncounted_attempts */
   35,   /* field[35] = without_contact */
 };
-static const ProtobufCIntRange carillon__v1__lease__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__lease__number_ranges[5 + 1] =
 {
   { 1, 0 },
   { 45, 38 },
   { 60, 42 },
   { 70, 43 },
-  { 0, 44 }
+  { 90, 44 },
+  { 0, 46 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2283,10 +2478,10 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  44,
+  46,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
-  4,  carillon__v1__lease__number_ranges,
+  5,  carillon__v1__lease__number_ranges,
   (ProtobufCMessageInit) carillon__v1__lease__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2587,7 +2782,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_child_results_response__desc
   (ProtobufCMessageInit) carillon__v1__list_child_results_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[8] =
+static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[9] =
 {
   {
     "execution",
@@ -2685,6 +2880,18 @@ static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "unreadable",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Complete, unreadable),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__complete__field_indices_by_name[] = {
   3,   /* field[3] = content_type */
@@ -2695,11 +2902,13 @@ static const unsigned carillon__v1__complete__field_indices_by_name[] = {
   6,   /* field[6] = report */
   2,   /* field[2] = result */
   1,   /* field[1] = token */
+  8,   /* field[8] = unreadable */
 };
-static const ProtobufCIntRange carillon__v1__complete__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__complete__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 30, 8 },
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__complete__descriptor =
 {
@@ -2709,14 +2918,14 @@ const ProtobufCMessageDescriptor carillon__v1__complete__descriptor =
   "Carillon__V1__Complete",
   "carillon.v1",
   sizeof(Carillon__V1__Complete),
-  8,
+  9,
   carillon__v1__complete__field_descriptors,
   carillon__v1__complete__field_indices_by_name,
-  1,  carillon__v1__complete__number_ranges,
+  2,  carillon__v1__complete__number_ranges,
   (ProtobufCMessageInit) carillon__v1__complete__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__fail__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__fail__field_descriptors[16] =
 {
   {
     "execution",
@@ -2898,6 +3107,18 @@ static const ProtobufCFieldDescriptor carillon__v1__fail__field_descriptors[15] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "unreadable",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Fail, unreadable),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__fail__field_indices_by_name[] = {
   11,   /* field[11] = content_type */
@@ -2915,11 +3136,13 @@ static const unsigned carillon__v1__fail__field_indices_by_name[] = {
   5,   /* field[5] = signal */
   8,   /* field[8] = snooze */
   1,   /* field[1] = token */
+  15,   /* field[15] = unreadable */
 };
-static const ProtobufCIntRange carillon__v1__fail__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__fail__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 15 }
+  { 30, 15 },
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor carillon__v1__fail__descriptor =
 {
@@ -2929,10 +3152,10 @@ const ProtobufCMessageDescriptor carillon__v1__fail__descriptor =
   "Carillon__V1__Fail",
   "carillon.v1",
   sizeof(Carillon__V1__Fail),
-  15,
+  16,
   carillon__v1__fail__field_descriptors,
   carillon__v1__fail__field_indices_by_name,
-  1,  carillon__v1__fail__number_ranges,
+  2,  carillon__v1__fail__number_ranges,
   (ProtobufCMessageInit) carillon__v1__fail__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4130,7 +4353,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__results__descripto
   (ProtobufCMessageInit) carillon__v1__work_response__results__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[4] =
 {
   {
     "confirmed_sequence",
@@ -4168,16 +4391,30 @@ static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stops",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__WorkResponse__Beat, n_stops),
+    offsetof(Carillon__V1__WorkResponse__Beat, stops),
+    &carillon__v1__stop_order__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__work_response__beat__field_indices_by_name[] = {
   1,   /* field[1] = capabilities */
   0,   /* field[0] = confirmed_sequence */
   2,   /* field[2] = machine_version */
+  3,   /* field[3] = stops */
 };
-static const ProtobufCIntRange carillon__v1__work_response__beat__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__work_response__beat__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 10, 3 },
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
 {
@@ -4187,10 +4424,10 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
   "Carillon__V1__WorkResponse__Beat",
   "carillon.v1",
   sizeof(Carillon__V1__WorkResponse__Beat),
-  3,
+  4,
   carillon__v1__work_response__beat__field_descriptors,
   carillon__v1__work_response__beat__field_indices_by_name,
-  1,  carillon__v1__work_response__beat__number_ranges,
+  2,  carillon__v1__work_response__beat__number_ranges,
   (ProtobufCMessageInit) carillon__v1__work_response__beat__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -44,6 +44,7 @@ typedef struct Carillon__V1__ConfirmTimeRequest Carillon__V1__ConfirmTimeRequest
 typedef struct Carillon__V1__ConfirmTimeResponse Carillon__V1__ConfirmTimeResponse;
 typedef struct Carillon__V1__ReleaseRequest Carillon__V1__ReleaseRequest;
 typedef struct Carillon__V1__ReleaseResponse Carillon__V1__ReleaseResponse;
+typedef struct Carillon__V1__ReleaseResponse__PossibleRuns Carillon__V1__ReleaseResponse__PossibleRuns;
 typedef struct Carillon__V1__UpdateZonesRequest Carillon__V1__UpdateZonesRequest;
 typedef struct Carillon__V1__UpdateZonesResponse Carillon__V1__UpdateZonesResponse;
 typedef struct Carillon__V1__UpdateZonesResponse__Move Carillon__V1__UpdateZonesResponse__Move;
@@ -469,10 +470,25 @@ struct  Carillon__V1__ReleaseRequest
   protobuf_c_boolean validate_only;
   Carillon__V1__ReleaseRequest__MakeUp make_up;
   protobuf_c_boolean rerun_running;
+  Google__Protobuf__Timestamp *loss_time;
 };
 #define CARILLON__V1__RELEASE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_request__descriptor) \
-    , 0, CARILLON__V1__RELEASE_REQUEST__MAKE_UP__MAKE_UP_UNSPECIFIED, 0 }
+    , 0, CARILLON__V1__RELEASE_REQUEST__MAKE_UP__MAKE_UP_UNSPECIFIED, 0, NULL }
+
+
+struct  Carillon__V1__ReleaseResponse__PossibleRuns
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData schedule;
+  uint64_t count;
+  Google__Protobuf__Timestamp *first_time;
+  Google__Protobuf__Timestamp *last_time;
+};
+#define CARILLON__V1__RELEASE_RESPONSE__POSSIBLE_RUNS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_response__possible_runs__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, NULL, NULL }
 
 
 struct  Carillon__V1__ReleaseResponse
@@ -484,10 +500,13 @@ struct  Carillon__V1__ReleaseResponse
   ProtobufCBinaryData *running;
   uint64_t due_times;
   Carillon__V1__TimeRange *range;
+  size_t n_possible_runs;
+  Carillon__V1__ReleaseResponse__PossibleRuns **possible_runs;
+  uint64_t possible_run_count;
 };
 #define CARILLON__V1__RELEASE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_response__descriptor) \
-    , 0, NULL, 0,NULL, 0, NULL }
+    , 0, NULL, 0,NULL, 0, NULL, 0,NULL, 0 }
 
 
 struct  Carillon__V1__UpdateZonesRequest
@@ -616,6 +635,9 @@ void   carillon__v1__confirm_time_response__init
 /* Carillon__V1__ReleaseRequest methods */
 void   carillon__v1__release_request__init
                      (Carillon__V1__ReleaseRequest         *message);
+/* Carillon__V1__ReleaseResponse__PossibleRuns methods */
+void   carillon__v1__release_response__possible_runs__init
+                     (Carillon__V1__ReleaseResponse__PossibleRuns         *message);
 /* Carillon__V1__ReleaseResponse methods */
 void   carillon__v1__release_response__init
                      (Carillon__V1__ReleaseResponse         *message);
@@ -702,6 +724,9 @@ typedef void (*Carillon__V1__ConfirmTimeResponse_Closure)
 typedef void (*Carillon__V1__ReleaseRequest_Closure)
                  (const Carillon__V1__ReleaseRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ReleaseResponse__PossibleRuns_Closure)
+                 (const Carillon__V1__ReleaseResponse__PossibleRuns *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__ReleaseResponse_Closure)
                  (const Carillon__V1__ReleaseResponse *message,
                   void *closure_data);
@@ -757,6 +782,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__confirm_time_response__des
 extern const ProtobufCMessageDescriptor carillon__v1__release_request__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__release_request__make_up__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__release_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__release_response__possible_runs__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_zones_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_zones_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_zones_response__move__descriptor;

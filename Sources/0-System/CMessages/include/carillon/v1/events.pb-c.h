@@ -131,10 +131,11 @@ struct  Carillon__V1__PublishEventsResponse
   ProtobufCMessage base;
   size_t n_items;
   Carillon__V1__PublishEventsResponse__Item **items;
+  ProtobufCBinaryData challenge;
 };
 #define CARILLON__V1__PUBLISH_EVENTS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__publish_events_response__descriptor) \
-    , 0,NULL }
+    , 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__GetEventRequest

@@ -15,14 +15,28 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "carillon/v1/options.pb-c.h"
+#include "carillon/v1/schedules.pb-c.h"
 #include "carillon/v1/types.pb-c.h"
+#include "google/protobuf/duration.pb-c.h"
+#include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Host Carillon__V1__Host;
+typedef struct Carillon__V1__Host__Work Carillon__V1__Host__Work;
 typedef struct Carillon__V1__Host__LabelsEntry Carillon__V1__Host__LabelsEntry;
+typedef struct Carillon__V1__HostConnection Carillon__V1__HostConnection;
+typedef struct Carillon__V1__HostConnection__OptionsEntry Carillon__V1__HostConnection__OptionsEntry;
+typedef struct Carillon__V1__ConnectionTest Carillon__V1__ConnectionTest;
+typedef struct Carillon__V1__AddHostRequest Carillon__V1__AddHostRequest;
+typedef struct Carillon__V1__AddHostRequest__LabelsEntry Carillon__V1__AddHostRequest__LabelsEntry;
+typedef struct Carillon__V1__AddHostResponse Carillon__V1__AddHostResponse;
 typedef struct Carillon__V1__ListHostsRequest Carillon__V1__ListHostsRequest;
 typedef struct Carillon__V1__ListHostsResponse Carillon__V1__ListHostsResponse;
 typedef struct Carillon__V1__GetHostRequest Carillon__V1__GetHostRequest;
+typedef struct Carillon__V1__DrainHostRequest Carillon__V1__DrainHostRequest;
+typedef struct Carillon__V1__ResumeHostRequest Carillon__V1__ResumeHostRequest;
+typedef struct Carillon__V1__PreviewDrainRequest Carillon__V1__PreviewDrainRequest;
+typedef struct Carillon__V1__PreviewDrainResponse Carillon__V1__PreviewDrainResponse;
 typedef struct Carillon__V1__ForgetHostRequest Carillon__V1__ForgetHostRequest;
 typedef struct Carillon__V1__ForgetHostResponse Carillon__V1__ForgetHostResponse;
 
@@ -39,11 +53,27 @@ typedef enum _Carillon__V1__Host__AwayReason {
   CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED = 0,
   CARILLON__V1__HOST__AWAY_REASON__DISCONNECTED = 1,
   CARILLON__V1__HOST__AWAY_REASON__LOST = 2,
-  CARILLON__V1__HOST__AWAY_REASON__SILENT = 3
+  CARILLON__V1__HOST__AWAY_REASON__SILENT = 3,
+  CARILLON__V1__HOST__AWAY_REASON__UNREACHABLE = 4,
+  CARILLON__V1__HOST__AWAY_REASON__NO_WORKER = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__HOST__AWAY_REASON)
 } Carillon__V1__Host__AwayReason;
 
 /* --- messages --- */
+
+struct  Carillon__V1__Host__Work
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData job;
+  Google__Protobuf__Timestamp *start_time;
+  Google__Protobuf__Timestamp *usual_end_time;
+  ProtobufCBinaryData obstacle;
+};
+#define CARILLON__V1__HOST__WORK__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host__work__descriptor) \
+    , {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL} }
+
 
 struct  Carillon__V1__Host__LabelsEntry
 {
@@ -72,13 +102,94 @@ struct  Carillon__V1__Host
   Google__Protobuf__Timestamp *expire_time;
   size_t n_jobs;
   ProtobufCBinaryData *jobs;
+  Carillon__V1__Pause *maintenance;
+  protobuf_c_boolean drained;
+  size_t n_work;
+  Carillon__V1__Host__Work **work;
   Google__Protobuf__Timestamp *create_time;
   size_t n_labels;
   Carillon__V1__Host__LabelsEntry **labels;
+  Carillon__V1__HostConnection *connection;
+  Carillon__V1__ConnectionTest *connection_test;
 };
 #define CARILLON__V1__HOST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host__descriptor) \
-    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0,NULL }
+    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0, 0,NULL, NULL, 0,NULL, NULL, NULL }
+
+
+struct  Carillon__V1__HostConnection__OptionsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__HOST_CONNECTION__OPTIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host_connection__options_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__HostConnection
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData launcher;
+  size_t n_options;
+  Carillon__V1__HostConnection__OptionsEntry **options;
+  ProtobufCBinaryData secret;
+  ProtobufCBinaryData worker_selector;
+};
+#define CARILLON__V1__HOST_CONNECTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host_connection__descriptor) \
+    , {0,NULL}, 0,NULL, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ConnectionTest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+  Google__Protobuf__Timestamp *end_time;
+  ProtobufCBinaryData error;
+};
+#define CARILLON__V1__CONNECTION_TEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__connection_test__descriptor) \
+    , {0,NULL}, NULL, {0,NULL} }
+
+
+struct  Carillon__V1__AddHostRequest__LabelsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__ADD_HOST_REQUEST__LABELS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__add_host_request__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__AddHostRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData host;
+  size_t n_labels;
+  Carillon__V1__AddHostRequest__LabelsEntry **labels;
+  Carillon__V1__HostConnection *connection;
+  protobuf_c_boolean replace;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__ADD_HOST_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__add_host_request__descriptor) \
+    , {0,NULL}, 0,NULL, NULL, 0, 0 }
+
+
+struct  Carillon__V1__AddHostResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData test_execution;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__ADD_HOST_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__add_host_response__descriptor) \
+    , {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__ListHostsRequest
@@ -118,6 +229,56 @@ struct  Carillon__V1__GetHostRequest
     , {0,NULL} }
 
 
+struct  Carillon__V1__DrainHostRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData host;
+  ProtobufCBinaryData note;
+  Google__Protobuf__Timestamp *until_time;
+  protobuf_c_boolean permanent;
+  protobuf_c_boolean hold_steps;
+};
+#define CARILLON__V1__DRAIN_HOST_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__drain_host_request__descriptor) \
+    , {0,NULL}, {0,NULL}, NULL, 0, 0 }
+
+
+struct  Carillon__V1__ResumeHostRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData host;
+};
+#define CARILLON__V1__RESUME_HOST_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__resume_host_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__PreviewDrainRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData host;
+  Google__Protobuf__Duration *duration;
+};
+#define CARILLON__V1__PREVIEW_DRAIN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__preview_drain_request__descriptor) \
+    , {0,NULL}, NULL }
+
+
+struct  Carillon__V1__PreviewDrainResponse
+{
+  ProtobufCMessage base;
+  Carillon__V1__Host *host;
+  size_t n_runs;
+  Carillon__V1__ForecastResponse__Item **runs;
+  uint32_t run_count;
+  Google__Protobuf__Timestamp *quiet_time;
+  Google__Protobuf__Timestamp *search_end_time;
+};
+#define CARILLON__V1__PREVIEW_DRAIN_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__preview_drain_response__descriptor) \
+    , NULL, 0,NULL, 0, NULL, NULL }
+
+
 struct  Carillon__V1__ForgetHostRequest
 {
   ProtobufCMessage base;
@@ -139,12 +300,33 @@ struct  Carillon__V1__ForgetHostResponse
     , 0,NULL }
 
 
+/* Carillon__V1__Host__Work methods */
+void   carillon__v1__host__work__init
+                     (Carillon__V1__Host__Work         *message);
 /* Carillon__V1__Host__LabelsEntry methods */
 void   carillon__v1__host__labels_entry__init
                      (Carillon__V1__Host__LabelsEntry         *message);
 /* Carillon__V1__Host methods */
 void   carillon__v1__host__init
                      (Carillon__V1__Host         *message);
+/* Carillon__V1__HostConnection__OptionsEntry methods */
+void   carillon__v1__host_connection__options_entry__init
+                     (Carillon__V1__HostConnection__OptionsEntry         *message);
+/* Carillon__V1__HostConnection methods */
+void   carillon__v1__host_connection__init
+                     (Carillon__V1__HostConnection         *message);
+/* Carillon__V1__ConnectionTest methods */
+void   carillon__v1__connection_test__init
+                     (Carillon__V1__ConnectionTest         *message);
+/* Carillon__V1__AddHostRequest__LabelsEntry methods */
+void   carillon__v1__add_host_request__labels_entry__init
+                     (Carillon__V1__AddHostRequest__LabelsEntry         *message);
+/* Carillon__V1__AddHostRequest methods */
+void   carillon__v1__add_host_request__init
+                     (Carillon__V1__AddHostRequest         *message);
+/* Carillon__V1__AddHostResponse methods */
+void   carillon__v1__add_host_response__init
+                     (Carillon__V1__AddHostResponse         *message);
 /* Carillon__V1__ListHostsRequest methods */
 void   carillon__v1__list_hosts_request__init
                      (Carillon__V1__ListHostsRequest         *message);
@@ -154,6 +336,18 @@ void   carillon__v1__list_hosts_response__init
 /* Carillon__V1__GetHostRequest methods */
 void   carillon__v1__get_host_request__init
                      (Carillon__V1__GetHostRequest         *message);
+/* Carillon__V1__DrainHostRequest methods */
+void   carillon__v1__drain_host_request__init
+                     (Carillon__V1__DrainHostRequest         *message);
+/* Carillon__V1__ResumeHostRequest methods */
+void   carillon__v1__resume_host_request__init
+                     (Carillon__V1__ResumeHostRequest         *message);
+/* Carillon__V1__PreviewDrainRequest methods */
+void   carillon__v1__preview_drain_request__init
+                     (Carillon__V1__PreviewDrainRequest         *message);
+/* Carillon__V1__PreviewDrainResponse methods */
+void   carillon__v1__preview_drain_response__init
+                     (Carillon__V1__PreviewDrainResponse         *message);
 /* Carillon__V1__ForgetHostRequest methods */
 void   carillon__v1__forget_host_request__init
                      (Carillon__V1__ForgetHostRequest         *message);
@@ -162,11 +356,32 @@ void   carillon__v1__forget_host_response__init
                      (Carillon__V1__ForgetHostResponse         *message);
 /* --- per-message closures --- */
 
+typedef void (*Carillon__V1__Host__Work_Closure)
+                 (const Carillon__V1__Host__Work *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Host__LabelsEntry_Closure)
                  (const Carillon__V1__Host__LabelsEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Host_Closure)
                  (const Carillon__V1__Host *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__HostConnection__OptionsEntry_Closure)
+                 (const Carillon__V1__HostConnection__OptionsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__HostConnection_Closure)
+                 (const Carillon__V1__HostConnection *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ConnectionTest_Closure)
+                 (const Carillon__V1__ConnectionTest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AddHostRequest__LabelsEntry_Closure)
+                 (const Carillon__V1__AddHostRequest__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AddHostRequest_Closure)
+                 (const Carillon__V1__AddHostRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AddHostResponse_Closure)
+                 (const Carillon__V1__AddHostResponse *message,
                   void *closure_data);
 typedef void (*Carillon__V1__ListHostsRequest_Closure)
                  (const Carillon__V1__ListHostsRequest *message,
@@ -176,6 +391,18 @@ typedef void (*Carillon__V1__ListHostsResponse_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__GetHostRequest_Closure)
                  (const Carillon__V1__GetHostRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DrainHostRequest_Closure)
+                 (const Carillon__V1__DrainHostRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ResumeHostRequest_Closure)
+                 (const Carillon__V1__ResumeHostRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__PreviewDrainRequest_Closure)
+                 (const Carillon__V1__PreviewDrainRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__PreviewDrainResponse_Closure)
+                 (const Carillon__V1__PreviewDrainResponse *message,
                   void *closure_data);
 typedef void (*Carillon__V1__ForgetHostRequest_Closure)
                  (const Carillon__V1__ForgetHostRequest *message,
@@ -190,12 +417,23 @@ typedef void (*Carillon__V1__ForgetHostResponse_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__host__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__host__work__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__host__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__host__state__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__host__away_reason__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__host_connection__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__host_connection__options_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__connection_test__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__add_host_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__add_host_request__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__add_host_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_hosts_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_hosts_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_host_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__drain_host_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__resume_host_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__preview_drain_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__preview_drain_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__forget_host_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__forget_host_response__descriptor;
 

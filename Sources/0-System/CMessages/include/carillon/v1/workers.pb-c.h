@@ -29,6 +29,8 @@ typedef struct Carillon__V1__Capabilities Carillon__V1__Capabilities;
 typedef struct Carillon__V1__Launch Carillon__V1__Launch;
 typedef struct Carillon__V1__Launch__EnvironmentEntry Carillon__V1__Launch__EnvironmentEntry;
 typedef struct Carillon__V1__Launch__LauncherOptionsEntry Carillon__V1__Launch__LauncherOptionsEntry;
+typedef struct Carillon__V1__StopOrder Carillon__V1__StopOrder;
+typedef struct Carillon__V1__StopOrder__CurrentOptionsEntry Carillon__V1__StopOrder__CurrentOptionsEntry;
 typedef struct Carillon__V1__SharedWorkspace Carillon__V1__SharedWorkspace;
 typedef struct Carillon__V1__CheckWorkspacesRequest Carillon__V1__CheckWorkspacesRequest;
 typedef struct Carillon__V1__CheckWorkspacesResponse Carillon__V1__CheckWorkspacesResponse;
@@ -244,6 +246,7 @@ struct  Carillon__V1__Launch
   ProtobufCBinaryData launcher;
   size_t n_launcher_options;
   Carillon__V1__Launch__LauncherOptionsEntry **launcher_options;
+  ProtobufCBinaryData idempotency_key;
   protobuf_c_boolean reuse;
   ProtobufCBinaryData job_id;
   ProtobufCBinaryData parameter_schema;
@@ -252,10 +255,36 @@ struct  Carillon__V1__Launch
   protobuf_c_boolean workspace;
   Carillon__V1__SharedWorkspace *shared_workspace;
   protobuf_c_boolean collect_outputs;
+  ProtobufCBinaryData launch_id;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, {0,NULL} }
+
+
+struct  Carillon__V1__StopOrder__CurrentOptionsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__STOP_ORDER__CURRENT_OPTIONS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__stop_order__current_options_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__StopOrder
+{
+  ProtobufCMessage base;
+  Carillon__V1__Lease *lease;
+  size_t n_current_options;
+  Carillon__V1__StopOrder__CurrentOptionsEntry **current_options;
+  protobuf_c_boolean takeover;
+  protobuf_c_boolean elsewhere;
+};
+#define CARILLON__V1__STOP_ORDER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__stop_order__descriptor) \
+    , NULL, 0,NULL, 0, 0 }
 
 
 struct  Carillon__V1__SharedWorkspace
@@ -380,10 +409,12 @@ struct  Carillon__V1__Lease
   ProtobufCBinaryData item;
   Carillon__V1__Execution__State run_outcome;
   ProtobufCBinaryData run;
+  uint32_t uncounted_attempts;
+  uint64_t max_result_bytes;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL} }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__ChildResult
@@ -444,10 +475,11 @@ struct  Carillon__V1__Complete
   Carillon__V1__EnqueueRequest **enqueues;
   Carillon__V1__AttemptReport *report;
   int32_t exit_code;
+  ProtobufCBinaryData unreadable;
 };
 #define CARILLON__V1__COMPLETE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__complete__descriptor) \
-    , {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0 }
+    , {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, {0,NULL} }
 
 
 typedef enum {
@@ -479,6 +511,7 @@ struct  Carillon__V1__Fail
   Carillon__V1__EventDraft **events;
   Carillon__V1__AttemptReport *report;
   ProtobufCBinaryData reason;
+  ProtobufCBinaryData unreadable;
   Carillon__V1__Fail__ExitCodePresenceCase exit_code_presence_case;
   union {
     int32_t exit_code;
@@ -493,7 +526,7 @@ struct  Carillon__V1__Fail
 };
 #define CARILLON__V1__FAIL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__fail__descriptor) \
-    , {0,NULL}, 0, {0,NULL}, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, CARILLON__V1__FAIL__EXIT_CODE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FAIL__NEXT__NOT_SET, {0} }
+    , {0,NULL}, 0, {0,NULL}, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FAIL__EXIT_CODE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FAIL__NEXT__NOT_SET, {0} }
 
 
 struct  Carillon__V1__Hold
@@ -713,10 +746,12 @@ struct  Carillon__V1__WorkResponse__Beat
   uint64_t confirmed_sequence;
   Carillon__V1__Capabilities *capabilities;
   uint32_t machine_version;
+  size_t n_stops;
+  Carillon__V1__StopOrder **stops;
 };
 #define CARILLON__V1__WORK_RESPONSE__BEAT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__work_response__beat__descriptor) \
-    , 0, NULL, 0 }
+    , 0, NULL, 0, 0,NULL }
 
 
 struct  Carillon__V1__WorkResponse__Drain
@@ -1117,6 +1152,12 @@ void   carillon__v1__launch__launcher_options_entry__init
 /* Carillon__V1__Launch methods */
 void   carillon__v1__launch__init
                      (Carillon__V1__Launch         *message);
+/* Carillon__V1__StopOrder__CurrentOptionsEntry methods */
+void   carillon__v1__stop_order__current_options_entry__init
+                     (Carillon__V1__StopOrder__CurrentOptionsEntry         *message);
+/* Carillon__V1__StopOrder methods */
+void   carillon__v1__stop_order__init
+                     (Carillon__V1__StopOrder         *message);
 /* Carillon__V1__SharedWorkspace methods */
 void   carillon__v1__shared_workspace__init
                      (Carillon__V1__SharedWorkspace         *message);
@@ -1302,6 +1343,12 @@ typedef void (*Carillon__V1__Launch__LauncherOptionsEntry_Closure)
 typedef void (*Carillon__V1__Launch_Closure)
                  (const Carillon__V1__Launch *message,
                   void *closure_data);
+typedef void (*Carillon__V1__StopOrder__CurrentOptionsEntry_Closure)
+                 (const Carillon__V1__StopOrder__CurrentOptionsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__StopOrder_Closure)
+                 (const Carillon__V1__StopOrder *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__SharedWorkspace_Closure)
                  (const Carillon__V1__SharedWorkspace *message,
                   void *closure_data);
@@ -1475,6 +1522,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__stop_order__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__stop_order__current_options_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__shared_workspace__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__check_workspaces_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__check_workspaces_response__descriptor;
