@@ -11,6 +11,8 @@ public struct HandlerStart: Hashable, Sendable {
   /// The program's role in error messages, such as "shell". If it is empty, messages give only the
   /// path.
   public var programRole = ""
+  /// A launcher reports its outcome on descriptor 4, even if it keeps its background processes.
+  var isLauncher: Bool { programRole == "launcher" }
   /// The working directory. The handler enters it as its own user.
   public var directory: String
   /// Whether `directory` is merely a command's default, the user's home directory. If that cannot

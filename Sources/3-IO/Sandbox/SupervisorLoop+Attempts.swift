@@ -36,7 +36,7 @@ extension SupervisorLoop {
     do {
       childDescriptors.append(try Kernel.memoryFile(start.payload))
       for stream in HandlerStream.allCases {
-        if start.keepsBackground, stream == .result || stream == .events {
+        if start.keepsBackground, stream == .result || stream == .events && !start.isLauncher {
           childDescriptors.append(-1)
           continue
         }

@@ -25,7 +25,7 @@ extension Scripts {
       },
       .launcherName: { $0.launcher = "../box" },
       .launcherWithoutCommand: { ($0.command, $0.handler, $0.launcher) = ("", "run", "box") },
-      .launcherConflict: { ($0.launcher, $0.keepBackground) = ("box", true) },
+      .launcherConflict: { ($0.launcher, $0.isolation) = ("box", .sandbox) },
       .launcherVariable: { ($0.launcher, $0.environment) = ("box", [Label("A-B", "v")]) },
       .launcherOptionName: { ($0.launcher, $0.launcherOptions) = ("box", [Label("A", "v")]) },
       .optionsWithoutLauncher: { $0.launcherOptions = [Label("a", "v")] },

@@ -42,10 +42,24 @@ import Units
     #expect(node.placeAll() == ["a@h"])
   }
 
+  @Test(arguments: [true, false])
+  func backgroundSettingsNeedALauncherThatHonoursThem(keeps: Bool) throws {
+    var node = SingleNode()
+    var able = Capabilities(features: ["commands", "launch", "keep-background", "launcher:ssh"])
+    let session = node.worker(on: "h") { $0.capabilities = able }
+    define(&node) { ($0.keepBackground, $0.waitForBackground) = (keeps, !keeps) }
+    let id = try node.newExecution("a")
+    #expect(node.placeAll().isEmpty)
+    #expect(node.machine.liveExecution(id)?.waiting?.detail.contains("does not support") == true)
+    able.features.append("ssh/background")
+    node.send(.setCapabilities, able, session: session)
+    #expect(node.placeAll() == ["a@h"])
+  }
+
   @Test func invalidDefinitionsAreRefused() {
     let changes: [(inout Job) -> Void] = [
       { $0.launcher = "../sh" }, { ($0.command, $0.handler) = ("", "h") },
-      { $0.keepBackground = true }, { $0.isolation = .sandbox },
+      { $0.isolation = .sandbox },
       { $0.environment = [Label("a.b", "")] }, { $0.launcherOptions = [Label("a=b", "")] },
       { ($0.launcher, $0.launcherOptions) = ("", [Label("a", "b")]) },
     ]

@@ -303,6 +303,8 @@ public struct VersionRule: Sendable {
   public static let people = VersionRule(since: .v11)
   /// Hooks know Stripe, Slack and Svix, and find duplicates by message IDs and headers.
   public static let hookSenders = VersionRule(since: .v11)
+  /// A launcher can handle background processes, and its attempts can end without their worker.
+  public static let launcherTraits = VersionRule(since: .v11)
   /// The name of a deleted channel does not become an email address.
   public static let deletedChannels = VersionRule(since: .v11)
   /// The time for which a window or a stop held a run back does not make its schedule overdue.

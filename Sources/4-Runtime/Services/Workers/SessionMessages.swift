@@ -34,6 +34,11 @@ extension Node {
     return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 
+  func stopOrders(for session: RecordID) -> [StopOrder] {
+    let now = wallClock
+    return readMachine { $0.stopOrders(for: session, at: now) } ?? []
+  }
+
   /// Returns nil unless the session is draining.
   func drainMessage(for session: RecordID) -> WorkResponse.Drain? {
     readMachine { $0.session(session).flatMap { $0.isDraining ? $0.drain.message : nil } }

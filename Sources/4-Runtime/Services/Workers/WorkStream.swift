@@ -118,7 +118,7 @@ final class WorkStream {
           .beat(
             WorkResponse.Beat(
               confirmedSequence: sequence, capabilities: node.capabilities(of: session),
-              machineVersion: node.machineVersion))
+              machineVersion: node.machineVersion, stops: node.stopOrders(for: session)))
         )
       }
     case .capabilities(let capabilities): set(capabilities, of: session)

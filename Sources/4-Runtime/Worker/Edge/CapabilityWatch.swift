@@ -18,7 +18,9 @@ final class CapabilityWatch {
   private var latest: Capabilities?
   /// The features other than launchers, which are looked up together with the runtimes.
   private var fixedFeatures: [String] = []
-  private let findLaunchers: @Sendable () -> [String]
+  private let findLaunchers: @Sendable () -> [LauncherHeader]
+  private var launchers: [LauncherHeader] = []
+  private let checks: LauncherChecks
   private let runsCommands: Bool
   private let demandsSandbox: Bool
   private let eventLoop: any EventLoop
@@ -27,7 +29,8 @@ final class CapabilityWatch {
   var onDifference: ((Capabilities) -> Void)?
 
   /// Blocks while it looks up the host's users.
-  init(_ options: WorkerOptions, eventLoop: any EventLoop) {
+  init(_ options: WorkerOptions, checks: LauncherChecks, eventLoop: any EventLoop) {
+    self.checks = checks
     probe = RuntimeProbe(path: options.path)
     runsCommands = options.rules.runsCommands
     let isPrivileged = HostFiles.isRoot && options.rules.isolation != .sandbox
@@ -40,6 +43,7 @@ final class CapabilityWatch {
     own.users = options.rules.declaredUsers
     (own.bootId, own.bootTime) =
       options.bootID.map { ($0, HostFiles.wallClock()) } ?? CapabilityWatch.boot()
+    checks.onChange = { [weak self] in self?.offerLaunchers() }
   }
 
   private static func boot() -> (String, Instant?) {
@@ -98,11 +102,18 @@ final class CapabilityWatch {
     }.assumeIsolated().whenSuccess { [weak self] (probe, runtimes, launchers) in
       guard let self else { return }
       self.probe = probe
-      own.runtimes = runtimes
-      own.features = fixedFeatures + launchers.map(LauncherName.feature(of:))
+      (own.runtimes, self.launchers) = (runtimes, launchers)
+      offerLaunchers()
       onProbed.take()?()
-      announceIfDifferent()
     }
+  }
+
+  private func offerLaunchers() {
+    let working = launchers.filter(checks.works)
+    let names = working.map { LauncherName.feature(of: $0.name) }
+    // The cluster accepts 64 features. A launcher is safe to use without its traits, so they come last.
+    own.features = Array((fixedFeatures + names + working.flatMap(\.traits)).prefix(64))
+    announceIfDifferent()
   }
 
   /// Suspends announcements, because a new stream accepts none before its welcome.

@@ -161,6 +161,7 @@ extension Grant {
     if let logs = lease.logs, logs.limitBytes > 0 { logLimit = ByteCount(logs.limitBytes) }
     failsAtLogLimit = lease.logs?.overflow == .fail
     isCommand = lease.launch?.command.isEmpty == false
+    isLaunched = lease.launch?.launcher.isEmpty == false
     keepsBackground = lease.launch?.keepBackground ?? false
     successExitCodes = lease.launch?.successExitCodes ?? []
     let limits = lease.resources ?? ResourceLimits()

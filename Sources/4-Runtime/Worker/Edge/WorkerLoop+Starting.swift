@@ -26,6 +26,7 @@ extension WorkerLoop {
       options: options, deadline: deadline, shortPaths: shortPaths)
     (plan.hidesFiles, plan.workspaces) = (hidesFiles, workspaces)
     if !plan.launch.launcher.isEmpty { plan.launcherCall = LauncherCall() }
+    if let id = lease.launchID { plan.launcherCall?.id = id }
     plan.functionLaunchers = functionLaunchers
     if !processes.reserve(for: lease, now: BootClock.now) { updateByteCode(for: plan) }
     preparing[grant.token] = false

@@ -89,11 +89,12 @@ public final class WorkerLoop {
     shortPaths = ShortPaths(hidden: options.hidden)
     compilations = Compilations(
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
-    capabilities = CapabilityWatch(options, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
     stops = LauncherStops(
       options, supervisor: supervisor, channel: channel, pool: pool, eventLoop: eventLoop,
       logger: logger)
+    let checks = LauncherChecks(options, processes: stops.processes, logger: logger)
+    capabilities = CapabilityWatch(options, checks: checks, eventLoop: eventLoop)
     recovery = CrashRecovery(
       options, unstoppedTokens: stops.inheritedTokens, channel: channel, pool: pool,
       eventLoop: eventLoop, logger: logger)
@@ -181,7 +182,10 @@ public final class WorkerLoop {
     if case .drained = input { apply(processes.drain()) }
     if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
-    if case .beat = message.message { sweepWorkspaces() }
+    if case .beat(let beat) = message.message {
+      for order in beat.stops { stops.receive(order, session: state.session) }
+      sweepWorkspaces()
+    }
   }
 
   private func announce(_ found: Capabilities) {

@@ -2,15 +2,21 @@ import Messages
 import Sandbox
 import Units
 
-/// One call of a launcher (see `docs/guides/launchers.md`).
+/// One call of a launcher (see `docs/guides/writing-launchers.md`).
 struct LauncherCall: Sendable {
+  enum Verb: String { case run, stop, check }
+
   /// Names the attempt's work outside the worker. It is random, because the IDs of executions repeat
   /// among clusters and after a restore.
   var id = (0..<2).map { _ in String(UInt64.random(in: (1 << 63)...UInt64.max), radix: 16) }
     .joined()
-  var isStop = false
+  var verb = Verb.run
   /// Whether `run` has declared that it left nothing behind.
   var isClean = false
+  /// Whether `run` may have been called on another machine.
+  var isElsewhere = false
+  /// The options that a new attempt would get, if the cluster has sent them.
+  var currentOptions: [Label]?
 
   static func cleanFile(in scratch: String) -> String { scratch + "/clean" }
 }
@@ -28,8 +34,8 @@ extension HandlerPlan {
           worker's --worker-launchers setting
           """)
     }
-    let verb = call.isStop ? "stop" : "run"
-    return .command([program, verb, lease.execution, String(lease.attempt)], warning: nil)
+    let attempt = call.verb == .check ? [] : [lease.execution, String(lease.attempt)]
+    return .command([program, call.verb.rawValue] + attempt, warning: nil)
   }
 
   /// Turns the start of a command into a call of its launcher, and returns the launcher's environment.
@@ -44,9 +50,14 @@ extension HandlerPlan {
   ) -> [String: String] {
     (start.programRole, start.directory, start.directoryIsHome) = ("launcher", "/", false)
     start.isUnconfined = options.launchers.unconfined.contains(launch.launcher)
-    start.ignoresLease = call.isStop
+    (start.ignoresLease, start.waitsForBackground) = (call.verb != .run, false)
     // Rootless podman leaves a process that holds the namespaces which all its containers share.
-    start.keepsBackground = call.isStop && start.isUnconfined
+    start.keepsBackground = call.verb != .run && start.isUnconfined
+    let header = options.launchers.header(of: launch.launcher)
+    if call.verb == .run, header?.supports("stop-on-host") == true {
+      // A container consists of local processes.
+      start.keepsBackground = launch.keepBackground
+    }
     let folder = start.arguments[0].split(separator: "/").dropLast().map { "/\($0)" }.joined()
     start.readable = folder.isPath(within: "/usr") ? [] : [folder]
 
@@ -56,7 +67,10 @@ extension HandlerPlan {
     for (name, value) in job where !local.contains(name) {
       variables["CARILLON_VAR_" + name] = value
     }
-    for option in launch.launcherOptions {
+    let corrected = call.currentOptions.flatMap {
+      header?.options(launch.launcherOptions, correctedBy: $0)
+    }
+    for option in corrected ?? launch.launcherOptions {
       variables["CARILLON_OPTION_" + option.key] = option.value
     }
     var files = ["PAYLOAD", "CONFIG", "CHILDREN", "RESULTS"].map { "CARILLON_" + $0 }
@@ -77,6 +91,9 @@ extension HandlerPlan {
     variables["CARILLON_WORK"] = "\(scratch)/\(HandlerPlan.work)"
     variables["CARILLON_CLEAN_FILE"] = LauncherCall.cleanFile(in: scratch)
     variables["CARILLON_CLEAN"] = call.isClean ? "1" : ""
+    variables["CARILLON_ELSEWHERE"] = call.isElsewhere ? "1" : ""
+    variables["CARILLON_BACKGROUND"] =
+      launch.keepBackground ? "keep" : launch.waitForBackground ? "wait" : ""
     variables["SHELL"] = "/bin/sh"
     return variables
   }

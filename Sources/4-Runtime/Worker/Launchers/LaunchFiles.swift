@@ -63,11 +63,19 @@ struct LaunchFiles: Sendable {
 }
 
 extension Lease {
+  /// The launch ID that the cluster chose, if it is safe to use as a file name.
+  var launchID: String? {
+    guard let id = launch?.launchId, LauncherName.isValid(id) else { return nil }
+    return id
+  }
+
   /// The part of the lease that a launcher's `stop` receives. It has no payload and no resource limits.
   var forStop: Lease {
     let own = launch ?? Launch()
     var settings = Launch(command: own.command, environment: own.environment, user: own.user)
     (settings.launcher, settings.launcherOptions) = (own.launcher, own.launcherOptions)
+    settings.keepBackground = own.keepBackground
+    settings.waitForBackground = own.waitForBackground
     var lease = Lease(execution: execution, token: token, job: job, attempt: attempt)
     (lease.launch, lease.secrets, lease.masking) = (settings, secrets, masking)
     return lease

@@ -11,7 +11,6 @@ public struct LauncherCatalog: Sendable {
 
   /// A worker can declare 64 features in all.
   static let maxLaunchers = 40
-  private static let requirement = "# carillon-requires:"
 
   public init() {}
 
@@ -41,25 +40,27 @@ public struct LauncherCatalog: Sendable {
     return HostFiles.isFile(path) && HostFiles.isExecutable(path) ? path : nil
   }
 
-  /// Returns the sorted names of the launchers whose required programs are in `path`.
+  func header(of name: String) -> LauncherHeader? {
+    program(named: name).map {
+      LauncherHeader(
+        name: name, start: HostFiles.contents($0, limit: LauncherHeader.maxBytes) ?? [])
+    }
+  }
+
+  /// Returns the launchers whose required programs are in `path`, sorted by name.
   ///
   /// - Parameter isPrivileged: whether all launchers run without a user namespace.
-  func available(path: String, isPrivileged: Bool) -> [String] {
+  func available(path: String, isPrivileged: Bool) -> [LauncherHeader] {
     let folders = path.split(separator: ":")
-    func isInstalled(_ word: Substring, for name: String) -> Bool {
+    func isInstalled(_ word: String, for name: String) -> Bool {
       if word.hasSuffix(":unconfined"), !isPrivileged, !unconfined.contains(name) { return false }
       let tool = word.prefix { $0 != ":" }
       return folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
     }
-    let names = Set(directories.flatMap(HostFiles.names(in:))).sorted().filter { name in
-      guard let program = program(named: name) else { return false }
-      let head = String(decoding: HostFiles.contents(program, limit: 1_024) ?? [], as: UTF8.self)
-      return head.split(separator: "\n").filter { $0.hasPrefix(Self.requirement) }.allSatisfy {
-        $0.dropFirst(Self.requirement.count).split(separator: " ").contains {
-          isInstalled($0, for: name)
-        }
-      }
+    let names = Set(directories.flatMap(HostFiles.names(in:))).sorted()
+    let usable = names.compactMap(header(of:)).filter { header in
+      header["requires"].allSatisfy { $0.contains { isInstalled($0, for: header.name) } }
     }
-    return Array(names.prefix(Self.maxLaunchers))
+    return Array(usable.prefix(Self.maxLaunchers))
   }
 }

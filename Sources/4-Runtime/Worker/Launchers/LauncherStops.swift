@@ -9,11 +9,12 @@ import Units
 
 /// Ensures that each `run` of a launcher is followed by a successful `stop`, even if that `run`
 /// belonged to an earlier worker in this directory. A failed `stop` is reported to the cluster, and is
-/// repeated for as long as the attempt has its lease. Only used on the event loop.
+/// repeated for as long as the attempt has its lease. It also stops the attempts of lost workers when the
+/// cluster asks for that. Only used on the event loop.
 final class LauncherStops {
   private struct Launched {
     var call: LauncherCall
-    let lease: Lease
+    var lease: Lease
     var session = ""
     /// Nil until the secrets of an earlier worker's attempt have been fetched.
     var secrets: [String: Bytes]?
@@ -24,6 +25,8 @@ final class LauncherStops {
     var lastError: String?
     /// The outcome that an earlier worker could not report.
     var end: WorkRequest.Message?
+    /// Whether the attempt belongs to a lost worker, and `session` to this one.
+    var isTakeover = false
 
     var name: String { "attempt \(lease.attempt) of execution \(lease.execution)" }
   }
@@ -48,6 +51,9 @@ final class LauncherStops {
   /// The attempts whose `run` has not ended, by token.
   private var running: [UInt64: Launched] = [:]
   private var inherited: [Launched]
+  /// The attempts that this worker is responsible for stopping, and their latest orders, by launch ID.
+  private var tracked: Set<String>
+  private var orders: [String: StopOrder] = [:]
   private var isClosed = false
 
   /// Blocks on disk I/O.
@@ -64,9 +70,10 @@ final class LauncherStops {
     processes = StopProcesses(supervisor: supervisor, pool: pool, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
     inherited = files.all().map { [files] id, lease in
-      Launched(call: LauncherCall(id: id, isStop: true), lease: lease, end: files.end(of: id))
+      Launched(call: LauncherCall(id: id, verb: .stop), lease: lease, end: files.end(of: id))
     }
     inheritedTokens = inherited.map(\.lease.token).sorted()
+    tracked = Set(inherited.map(\.call.id))
   }
 
   func close() {
@@ -86,8 +93,9 @@ final class LauncherStops {
   /// Tracks an attempt that `files` has recorded. Does nothing for an attempt without a launcher.
   func willRun(_ plan: HandlerPlan, session: String, lock: LockedFile?) {
     guard let id = plan.launcherCall?.id else { return }
+    tracked.insert(id)
     running[plan.grant.token] = Launched(
-      call: LauncherCall(id: id, isStop: true), lease: plan.lease.forStop, session: session,
+      call: LauncherCall(id: id, verb: .stop), lease: plan.lease.forStop, session: session,
       secrets: plan.secrets, lock: lock)
     onStatus?(plan.grant.token, .pending)
   }
@@ -184,14 +192,46 @@ final class LauncherStops {
     }
   }
 
+  // MARK: Attempts of lost workers
+
+  func receive(_ order: StopOrder, session: String) {
+    guard let lease = order.lease, let id = lease.launchID, order.takeover || tracked.contains(id)
+    else { return }
+    orders[id] = order
+    guard tracked.insert(id).inserted else { return }
+    let call = LauncherCall(id: id, verb: .stop, isElsewhere: order.elsewhere)
+    stop(
+      Launched(
+        call: call, lease: lease.forStop, session: session, pause: .seconds(20), isTakeover: true))
+  }
+
+  /// Reports the result once. The cluster repeats its order for as long as that is necessary.
+  private func finishTakeover(_ attempt: Launched, error: String?) {
+    retry(attempt) { $0.untrack($1) }
+    if let error { return reportFailure(attempt, error) { _, _ in } }
+    logger.info("stopped \(attempt.name), whose worker was lost")
+    let fail = Fail(
+      execution: attempt.lease.execution, token: attempt.lease.token,
+      error:
+        "the worker was lost, and worker '\(options.name)' confirmed that the command has ended",
+      outcome: .lost, reason: "STOP_CONFIRMED")
+    let request = FailExecutionRequest(session: attempt.session, fail: fail)
+    send(Methods.WorkerService.failExecution, request) { _, _ in }
+  }
+
   // MARK: Stopping
 
   private func stop(_ attempt: Launched) {
-    guard attempt.secrets == nil else { return callLauncher(attempt) }
-    requests.resolve(attempt.lease, session: attempt.session, until: BootClock.now + .seconds(10)) {
+    // With an order, the secrets are fetched again, because an operator may have replaced a key.
+    let ordered = orders[attempt.call.id]?.lease
+    guard attempt.secrets == nil || ordered != nil else { return callLauncher(attempt) }
+    let lease = ordered ?? attempt.lease
+    requests.resolve(lease, session: attempt.session, until: BootClock.now + .seconds(10)) {
       [weak self] result in
       var attempt = attempt
-      attempt.secrets = try? result.get()
+      if let values = try? result.get() {
+        (attempt.secrets, attempt.lease.secrets) = (values, lease.secrets)
+      }
       self?.callLauncher(attempt)
     }
   }
@@ -200,10 +240,12 @@ final class LauncherStops {
     var plan = HandlerPlan(
       lease: attempt.lease, grant: Grant(attempt.lease), options: options, deadline: .zero)
     (plan.launcherCall, plan.secrets) = (attempt.call, attempt.secrets ?? [:])
+    plan.launcherCall?.currentOptions = orders[attempt.call.id]?.currentOptions
     // Many launchers need no secret to stop, so they are called even if the secrets are unavailable.
     if attempt.secrets == nil { plan.lease.secrets = [] }
     processes.run(plan) { [weak self] error in
       guard let self, !isClosed else { return }
+      if attempt.isTakeover { return finishTakeover(attempt, error: error) }
       if let error { return failed(attempt, error) }
       if attempt.lossReason == nil { forget(attempt) } else { reportEnd(attempt) }
     }
@@ -215,16 +257,22 @@ final class LauncherStops {
     if error != before.lastError {
       logger.warning("the launcher cannot stop \(before.name): \(error); will keep trying")
     }
-    var report = ProgressReport(execution: attempt.lease.execution, token: attempt.lease.token)
-    report.stopError = error
-    let request = ReportProgressRequest(session: attempt.session, progress: report)
-    send(Methods.WorkerService.reportProgress, request) { stops, refusal in
+    reportFailure(attempt, error) { stops, refusal in
       if refusal?.isLeaseOver == true {
         return stops.giveUp(attempt, because: "the cluster has ended the attempt")
       }
       stops.retry(attempt) { $0.stop($1) }
       if attempt.lossReason == nil { stops.onStatus?(attempt.lease.token, .failing) }
     }
+  }
+
+  private func reportFailure(
+    _ attempt: Launched, _ error: String, then next: @escaping (LauncherStops, CallError?) -> Void
+  ) {
+    var report = ProgressReport(execution: attempt.lease.execution, token: attempt.lease.token)
+    report.stopError = error
+    let request = ReportProgressRequest(session: attempt.session, progress: report)
+    send(Methods.WorkerService.reportProgress, request, then: next)
   }
 
   private func giveUp(_ attempt: Launched, because reason: String) {
@@ -236,7 +284,13 @@ final class LauncherStops {
     forget(attempt)
   }
 
+  private func untrack(_ attempt: Launched) {
+    tracked.remove(attempt.call.id)
+    orders[attempt.call.id] = nil
+  }
+
   private func forget(_ attempt: Launched) {
+    untrack(attempt)
     pool.submit { [files, id = attempt.call.id] _ in files.records.remove(id) }
     if attempt.lossReason == nil { onStatus?(attempt.lease.token, .done) }
   }

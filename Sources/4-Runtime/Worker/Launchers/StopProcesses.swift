@@ -5,8 +5,8 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Runs the `stop` calls of launchers under the supervisor, with the user and the isolation of their
-/// jobs. Only used on the event loop.
+/// Runs the `stop` and `check` calls of launchers under the supervisor, with the user and the isolation
+/// of their jobs. Only used on the event loop.
 final class StopProcesses {
   /// Receives nil after a success, and otherwise the error with its secrets masked.
   typealias Completion = (String?) -> Void
@@ -52,7 +52,7 @@ final class StopProcesses {
     (scratch, running) = (nil, [:])
   }
 
-  /// Handles the report if it is about a `stop` call, and returns whether it was.
+  /// Handles the report if it is about one of these calls, and returns whether it was.
   func receive(_ report: SupervisorReport) -> Bool {
     switch report {
     case .output(let number, let stream, _, _, let bytes) where running[number] != nil:

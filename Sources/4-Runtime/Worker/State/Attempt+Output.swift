@@ -94,6 +94,13 @@ extension WorkerState.Attempt {
         }
         failure.retryRequest = nil
       }
+      // A job that reboots its host lists the exit code of a lost connection as a success.
+      let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
+      if let own = handlerReport.outcome, own != .disconnected || !isListed {
+        failure.exitCode = nil
+        let (outcome, reason, error) = own.meaning
+        return fail(outcome, withProblem(lastLine ?? error), reason)
+      }
       if ended.signal != 0 {
         return fail(.failed, withProblem(lastLine ?? "killed by signal \(ended.signal)"), "")
       }

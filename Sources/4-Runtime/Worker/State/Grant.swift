@@ -23,6 +23,7 @@ struct Grant: Hashable, Sendable {
   /// Whether the attempt fails when its output exceeds the limit.
   var failsAtLogLimit = false
   var isCommand = false
+  var isLaunched = false
   var keepsBackground = false
   /// The exit codes that count as success, in addition to 0.
   var successExitCodes: [Int32] = []

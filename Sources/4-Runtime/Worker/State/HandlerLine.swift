@@ -14,6 +14,8 @@ enum HandlerLine: Hashable, Sendable {
   /// Fails the attempt with this message even if the exit code is 0. A later line without a message
   /// withdraws it.
   case unfinished(String?)
+  /// Only valid in an attempt with a launcher.
+  case outcome(LauncherOutcome, message: String)
 
   /// The reason why a line is invalid, in one sentence.
   struct Problem: Error, Hashable, CustomStringConvertible {
@@ -32,7 +34,9 @@ enum HandlerLine: Hashable, Sendable {
   ]
 
   /// - Parameter number: the line number, for the error message if the cluster rejects the line.
-  init(parsing bytes: Bytes, number: Int, masker: Masker = Masker()) throws(Problem) {
+  init(parsing bytes: Bytes, number: Int, masker: Masker = Masker(), isLaunched: Bool = false)
+    throws(Problem)
+  {
     let written: JSON
     do throws(JSON.SyntaxError) {
       written = try JSON(parsing: bytes)
@@ -42,6 +46,16 @@ enum HandlerLine: Hashable, Sendable {
     guard case .object(let given) = written else { throw Problem("expected a JSON object") }
     let members = given.map { HandlerLine.mask($0, masker) }
     let line = JSON.object(members)
+    if isLaunched, let value = line["outcome"] {
+      try HandlerLine.check(members, allowed: ["outcome", "message"])
+      guard let outcome = value.text.flatMap(LauncherOutcome.init(rawValue:)) else {
+        let names = LauncherOutcome.allCases.map(\.rawValue).joined(separator: ", ")
+        throw Problem("outcome must be one of \(names)")
+      }
+      let message = try HandlerLine.readError(line["message"] ?? .string(""), "message")
+      self = .outcome(outcome, message: message)
+      return
+    }
     guard let (kind, others) = HandlerLine.kinds.first(where: { line[$0.0] != nil }),
       let value = line[kind]
     else {

@@ -6,6 +6,8 @@ import Units
 /// output fails the attempt, so that no event is lost silently.
 struct HandlerReport: Sendable {
   var masker = Masker()
+  var isLaunched = false
+  private(set) var outcome: LauncherOutcome?
   /// The result, which is empty until `close` has validated and masked it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
@@ -114,7 +116,7 @@ struct HandlerReport: Sendable {
     lines += 1
     guard line.contains(where: { $0 > 0x20 }) else { return }
     do throws(HandlerLine.Problem) {
-      switch try HandlerLine(parsing: line, number: lines, masker: masker) {
+      switch try HandlerLine(parsing: line, number: lines, masker: masker, isLaunched: isLaunched) {
       case .event(let event):
         guard events.count < ReportRules.maxEvents else {
           throw HandlerLine.Problem(
@@ -123,6 +125,8 @@ struct HandlerReport: Sendable {
         events.append(event)
       case .error(let text): self.error = text
       case .unfinished(let text): unfinished = text
+      case .outcome(let outcome, let text):
+        (self.outcome, error) = (outcome, text.isEmpty ? nil : text)
       case .progress(let progress): self.progress = progress
       case .retryRequest(let retryRequest): self.retryRequest = retryRequest
       }

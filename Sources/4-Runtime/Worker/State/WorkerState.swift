@@ -96,6 +96,7 @@ struct WorkerState: Sendable {
       self.phase = phase
       (start, deadline, lastActivity) = (now, now + grant.timeout, now)
       log = AttemptLog(limit: grant.logLimit, keepsEnd: !grant.failsAtLogLimit)
+      handlerReport.isLaunched = grant.isLaunched
     }
 
     /// Whether none of the attempt's processes is running any longer.

@@ -44,6 +44,12 @@ extension FieldTable<Job> {
     var field = row(
       "launcher", \.launcher, "launcher", .text(max: LauncherName.maxBytes), since: .v10)
     field.check = LauncherCheck.launcher(of:_:)
+    field.earlierCheck = (
+      .launcherTraits,
+      { job, path, _ throws(Refusal) in
+        try LauncherCheck.launcher(of: job, path, allowsBackground: false)
+      }
+    )
     return field
   }
 

@@ -55,7 +55,7 @@ struct JobVersion: Sendable {
   }
 
   /// Returns the requirements of an execution of this version that has the placement `rule`.
-  fileprivate func requirements(with rule: PlacementRule?) -> Requirements? {
+  func requirements(with rule: PlacementRule?) -> Requirements? {
     guard let rule else { return requirements }
     if let fixed = rule.fixed { return .of(requirements(under: fixed), rule.requested) }
     return .of(rule.required == nil ? requirements : definedRequirements, rule)

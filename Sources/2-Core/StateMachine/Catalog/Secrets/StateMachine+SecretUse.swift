@@ -36,7 +36,8 @@ extension StateMachine {
     let execution = try Bounds.id(request.execution, "execution")
     let id = try sessionID(command, request.session)
     let position: Int = try session(id)
-    guard let slot = lease(execution, RecordID(request.token), id) else {
+    let held = LeaseID(execution: execution, token: RecordID(request.token))
+    guard let slot = lease(execution, held.token, id) ?? orphan(held, for: id) else {
       throw .secret(SecretRefusal(.leaseNotHeld))
     }
     let job = jobs[version: executions[slot].version].definition

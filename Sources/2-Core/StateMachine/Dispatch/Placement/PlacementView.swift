@@ -83,7 +83,12 @@ extension Rendering {
       return """
         does not offer the launcher '\(name)' (it offers \(others.isEmpty ? "none" : others)): check \
         that the launcher's programs are installed, and the worker's --worker-launchers and \
-        --worker-unconfined settings
+        --worker-unconfined settings. The worker's log shows whether the launcher failed its check
+        """
+    case .background(let name):
+      return """
+        has a launcher '\(name)' that does not support keep_background or wait_for_background: \
+        remove that setting, or upgrade the worker and its launcher
         """
     case .feature(.keepBackground):
       return """

@@ -10,6 +10,8 @@ final class Requirements: Sendable, Hashable {
     case feature(WorkerFeature)
     case user(String)
     case launcher(String)
+    /// The worker's launcher would ignore the job's setting for background processes.
+    case background(launcher: String)
   }
 
   private struct Parts: Hashable, Sendable {
@@ -19,6 +21,7 @@ final class Requirements: Sendable, Hashable {
     /// The names of users and launchers are ASCII, so they can be compared as strings.
     var users: [String] = []
     var launchers: [String] = []
+    var hasBackground = false
     /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
   }
@@ -56,6 +59,7 @@ final class Requirements: Sendable, Hashable {
     {
       parts.features.append(.launch)
     }
+    parts.hasBackground = job.keepBackground || job.waitForBackground
     if job.keepBackground { parts.features.append(.keepBackground) }
     if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
     if job.reuse { parts.features.append(.reuse) }
@@ -101,6 +105,10 @@ final class Requirements: Sendable, Hashable {
     }
     for name in parts.launchers where !features.hasBytes(of: LauncherName.feature(of: name)) {
       return .launcher(name)
+    }
+    for name in parts.launchers where parts.hasBackground && version.follows(.launcherTraits) {
+      let feature = LauncherName.feature(of: name, .background)
+      if !features.hasBytes(of: feature) { return .background(launcher: name) }
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
       // A worker that declares no features decides for itself, as in earlier releases. The

@@ -49,6 +49,7 @@ public struct Grant: Hashable, Sendable {
   /// The results of the steps that the execution depends on, and of its children.
   var results: Boxed<ResultPage>?
   var workspace: Boxed<SharedWorkspace>?
+  var launchID: Boxed<String>?
   /// The job's payload schema followed by those of its flows, or empty if the job has no parameters.
   var parameterSchemas: [Bytes] = []
   /// The payload of a part that refers to its run's. The run's records may already have been deleted.

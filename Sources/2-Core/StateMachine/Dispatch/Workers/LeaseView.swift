@@ -47,6 +47,7 @@ extension Rendering {
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
+      if let id = grant.launchID?.value { lease.launch?.launchId = id }
       if job.reuse { lease.launch?.jobId = grant.job.text }
       if let workspace = grant.workspace?.value {
         lease.launch?.sharedWorkspace = workspace

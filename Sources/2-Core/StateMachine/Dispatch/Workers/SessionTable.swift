@@ -109,6 +109,8 @@ struct SessionTable: Sendable {
   private(set) var revision: UInt64 = 0
   private(set) var changes = SessionChanges()
   var suspects = SuspectTable()
+  /// The executions with `LaunchRecord.isOrphan`. The set is rebuilt at load time.
+  var orphans: Set<RecordID> = []
 
   init() {}
 

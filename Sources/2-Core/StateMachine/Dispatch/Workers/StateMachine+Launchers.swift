@@ -9,7 +9,8 @@ struct StopFailure: Hashable, Sendable {
 }
 
 /// The work of an attempt with a launcher can outlive its worker, so no timeout shows that it has
-/// stopped. Such an attempt ends only when a worker reports its end, or an operator abandons it.
+/// stopped. Such an attempt ends only when a worker reports its end, its launcher's own time limit
+/// passes, or an operator abandons it.
 extension StateMachine {
   /// Always false before machine version 10, which added launchers.
   func usesLauncher(_ slot: Int32) -> Bool {
@@ -20,15 +21,47 @@ extension StateMachine {
     return step?.launcher.isEmpty == false
   }
 
+  /// Returns a version of the job with the launcher, options and secrets that apply to this execution.
+  func process(of slot: Int32, version: Int32) -> Job {
+    let job = jobs[version: version].definition.message
+    guard let flow = executions[slot].options.flow, flow.isCommandStep else { return job }
+    return job.running(step: flow.step)
+  }
+
+  @inline(never)
+  mutating func recordLaunch(_ slot: Int32, on index: Int) {
+    guard version.follows(.launcherTraits), usesLauncher(slot) else { return }
+    let job = process(of: slot, version: executions[slot].version)
+    var generator = entry.generator()
+    let halves = [generator.next(), generator.next() ^ (time - .epoch).microseconds.magnitude]
+    executions[slot].launch = LaunchRecord(
+      id: halves.map { String($0 | 1 << 63, radix: 16) }.joined(), launcher: job.launcher,
+      options: job.launcherOptions, traits: sessions[index].traits(ofLauncher: job.launcher))
+  }
+
   /// Returns how long the cluster keeps the attempt's lease after its session's time to live.
   func leaseExtension(of slot: Int32) -> TimeSpan {
-    usesLauncher(slot) ? .hours(100 * 365 * 24) : rules(of: slot).withoutContact
+    guard usesLauncher(slot) else { return rules(of: slot).withoutContact }
+    return executions[slot].launch?.endsWithin.map { rules(of: slot).withoutContact + $0 }
+      ?? .hours(100 * 365 * 24)
+  }
+
+  /// Returns how long after its session's time to live the attempt ends or becomes an orphan. For the
+  /// latter it is never zero, because the leader would then expect the session to end.
+  func toleratedSilence(of slot: Int32) -> TimeSpan {
+    guard executions[slot].launch?.canBecomeOrphan == true else { return leaseExtension(of: slot) }
+    return max(rules(of: slot).withoutContact, .microseconds(1))
   }
 
   /// Whether the command failed by itself, and only its launcher's `stop` lasted beyond the deadline.
   func endedInTime(_ slot: Int32, as outcome: AttemptOutcome) -> Bool {
-    usesLauncher(slot) && executions[slot].cancelling == .timeout
-      && executions[slot].cancelNote == nil && (outcome == .failed || outcome == .snoozed)
+    guard usesLauncher(slot), executions[slot].cancelling == .timeout,
+      executions[slot].cancelNote == nil
+    else { return false }
+    if outcome == .failed || outcome == .snoozed { return true }
+    // As a timeout, a lost attempt could be retried although its job must not start twice.
+    return version.follows(.launcherTraits) && (outcome == .lost || outcome == .memory)
+      && !isOutOfTime(slot, at: time)
   }
 
   /// Keeps waiting for the report of an attempt whose end is overdue. Every running execution needs a
@@ -43,7 +76,9 @@ extension StateMachine {
   mutating func reportStopFailure(
     _ lease: LeaseID, error: String, session: RecordID, _ output: inout ApplyOutput
   ) -> Bool? {
-    guard let slot = self.lease(lease.execution, lease.token, session) else { return nil }
+    guard
+      let slot = self.lease(lease.execution, lease.token, session) ?? orphan(lease, for: session)
+    else { return nil }
     let before = executions[slot].stopFailure
     if before?.error.utf8.elementsEqual(error.utf8) != true {
       executions[slot].stopFailure = StopFailure(since: before?.since ?? time, error: error)
@@ -52,5 +87,13 @@ extension StateMachine {
       if before == nil { checkSoon(executions[slot].job, &output) }
     }
     return executions[slot].cancelling != nil
+  }
+}
+
+extension SessionState {
+  func traits(ofLauncher name: String) -> [String] {
+    let prefix = LauncherName.traitPrefix(of: name).utf8
+    return capabilities.features.filter { $0.utf8.starts(with: prefix) }
+      .map { String(decoding: $0.utf8.dropFirst(prefix.count), as: UTF8.self) }
   }
 }

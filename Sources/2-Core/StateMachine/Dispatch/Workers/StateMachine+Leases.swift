@@ -62,6 +62,7 @@ extension StateMachine {
     if hasGates(slot) { passGates(slot, &output) }
     touch(before.job)
     setEndTimer(slot)
+    if jobs[version: version].describesProcess { recordLaunch(slot, on: index) }
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
     output.leaderEffects.append(.granted(makeGrant(slot)))
     if let parent = before.options.flow?.parent {
@@ -105,6 +106,7 @@ extension StateMachine {
       grant.resource =
         step.map { commandJob(ofStep: $0, version: version, on: grant.session).encoded() }
         ?? jobs[version: version].definition.resource
+      grant.launchID = executions[slot].launch.map { Boxed($0.id) }
     }
     if let own = parameters(ofVersion: version) {
       grant.parameterSchemas = [own.source] + flowParameterSchemas(of: slot)

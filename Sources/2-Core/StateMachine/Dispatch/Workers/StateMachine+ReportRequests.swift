@@ -114,7 +114,10 @@ extension StateMachine {
       try checkHold(asked, by: slot)
       hold(asked, by: slot, &output)
     }
-    guard let result = fail(report, session: session, &output) else {
+    guard
+      let result = fail(report, session: session, &output)
+        ?? confirmStop(report, by: session, &output)
+    else {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }

@@ -76,6 +76,7 @@ extension StateMachine {
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
       let isUnstopped = usesLauncher(slot) && tokens.contains(executions[slot].token.rawValue)
       if isUnstopped || overdue.map({ leaseExtension(of: slot) > $0 }) == true {
+        if let overdue, toleratedSilence(of: slot) <= overdue { setOrphan(slot, true, &output) }
         isKept = true
         continue
       }

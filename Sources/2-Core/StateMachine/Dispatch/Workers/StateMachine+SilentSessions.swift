@@ -23,6 +23,9 @@ extension StateMachine {
       return .success([])
     }
     sessions[index].silentSince = nil
+    for slot in sessions[index].leases.compactMap(executions.slot(of:)) {
+      setOrphan(slot, false, &output)
+    }
     output.put(Keys.key(.session, id), sessions[index].encoded())
     return .success([])
   }

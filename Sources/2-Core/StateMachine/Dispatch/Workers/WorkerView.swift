@@ -38,7 +38,7 @@ extension StateMachine {
         return LeaseState(
           execution: id, token: execution.token, granted: execution.granted,
           deadline: execution.deadline, cancelling: execution.cancelling,
-          withoutContact: leaseExtension(of: slot),
+          withoutContact: toleratedSilence(of: slot),
           grace: execution.cancelling == nil ? .zero : killGrace(of: slot))
       }
     }

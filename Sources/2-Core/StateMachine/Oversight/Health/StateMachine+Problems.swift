@@ -119,9 +119,10 @@ extension StateMachine {
       }
       let session = live.phase == .running ? sessions.index(of: live.session) : nil
       let host = session.map { sessions[$0].hostLabel } ?? ""
-      // A lost worker has stopped retrying a failed stop, so its loss is the problem to report.
+      // A lost worker has stopped retrying a failed stop, so its loss is the problem to report, unless
+      // another worker has taken over.
       let silentSince = session.flatMap { sessions[$0].silentSince }
-      if silentSince == nil, let since = live.stopFailure?.since {
+      if silentSince == nil || live.launch?.isOrphan == true, let since = live.stopFailure?.since {
         found.append(
           JobProblem(
             reason: .stopFailed, since: since, begins: since, grace: StateMachine.silenceGrace,

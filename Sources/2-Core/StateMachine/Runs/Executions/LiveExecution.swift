@@ -81,6 +81,11 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.stopFailure }
     set { change(isSet: newValue != nil) { $0.stopFailure = newValue } }
   }
+  /// Set only while an attempt with a launcher is running.
+  var launch: LaunchRecord? {
+    get { rare?.value.launch?.value }
+    set { change(isSet: newValue != nil) { $0.launch = newValue.map(Boxed.init) } }
+  }
 
   /// The hash of the job and the deduplication key, or zero if there is no key.
   var dedup = Hash128.zero
@@ -116,6 +121,7 @@ struct LiveExecution: Sendable, Hashable {
     var logDropped: UInt64 = 0
     var progressMessage = ""
     var stopFailure: StopFailure?
+    var launch: Boxed<LaunchRecord>?
     var chain: [RecordID] = []
     var requeuedFrom = RecordID.none
   }
@@ -197,13 +203,18 @@ struct LiveExecution: Sendable, Hashable {
       record.id(session)
       record.signed((granted - created).microseconds)
       record.signed((deadline - granted).microseconds)
-      let marks: UInt8 = (cancelNote == nil ? 0 : 0x80) | (stopFailure == nil ? 0 : 0x40)
-      record.byte((cancelling?.rawValue ?? 0) | marks)
-      if let stopFailure {
-        record.time(stopFailure.since)
-        record.text(stopFailure.error)
+      if case .none = rare {
+        record.byte(cancelling?.rawValue ?? 0)
+      } else {
+        let marks: UInt8 = (cancelNote == nil ? 0 : 0x80) | (stopFailure == nil ? 0 : 0x40)
+        record.byte((cancelling?.rawValue ?? 0) | (launch == nil ? marks : marks | 0x20))
+        launch?.write(to: &record)
+        if let stopFailure {
+          record.time(stopFailure.since)
+          record.text(stopFailure.error)
+        }
+        if let cancelNote { record.text(cancelNote) }
       }
-      if let cancelNote { record.text(cancelNote) }
       record.number(logged)
       record.number(logDropped)
       record.byte(progress)
@@ -272,7 +283,8 @@ struct LiveExecution: Sendable, Hashable {
       live.granted = live.created + record.duration()
       live.deadline = live.granted + record.duration()
       let cancelling = record.byte()
-      live.cancelling = CancelReason(rawValue: cancelling & 0x3F)
+      live.cancelling = CancelReason(rawValue: cancelling & 0x1F)
+      if cancelling & 0x20 != 0 { live.launch = .read(from: &record) }
       if cancelling & 0x40 != 0 {
         live.stopFailure = StopFailure(since: record.time(), error: record.text())
       }

@@ -65,6 +65,7 @@ extension StateMachine {
       sessions[index].leases.remove(at: lease)
     }
     sessions.suspects.remove(execution)
+    if !sessions.orphans.isEmpty { sessions.orphans.remove(execution.id) }
     queues[execution.queue].running -= 1
     counts.running -= 1
     jobs[job: execution.job].running -= 1
@@ -86,6 +87,7 @@ extension StateMachine {
     executions[slot].cancelling = nil
     executions[slot].cancelNote = nil
     executions[slot].stopFailure = nil
+    executions[slot].launch = nil
     executions[slot].notBefore = max(notBefore, executions[slot].due)
     queues[executions[slot].queue].waiting += 1
     counts.waiting += 1

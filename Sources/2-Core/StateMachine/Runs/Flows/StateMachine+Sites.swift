@@ -116,10 +116,7 @@ extension StateMachine {
     let id = options.parent
     let site = binding(of: index, in: id, following: options.siteOwner)
     guard !site.host.utf8.elementsEqual(options.boundHost.utf8),
-      let parent = parentExecution(of: id),
-      let free = flows[id].flatMap({
-        plan($0.members[index], index, $0.source, parent)?.0.placement
-      })
+      let free = unboundPlacement(of: slot)
     else { return }
     let rule = executions.exchangePlacement(of: slot, for: free.bound(to: site))
     changeWaiting(slot, &output) {
@@ -128,6 +125,15 @@ extension StateMachine {
     }
     flows.update(member: index, of: id, &output) { $0.awaySince = .epoch }
     checkSiteSoon(of: id, &output)
+  }
+
+  /// Returns the placement of a part before it is bound to its run's host. Nil for other executions.
+  func unboundPlacement(of slot: Int32) -> PlacementRule? {
+    guard let options = executions[slot].options.flow, options.siteOwner != .none,
+      let index = options.memberIndex, let parent = parentExecution(of: options.parent),
+      let flow = flows[options.parent]
+    else { return nil }
+    return plan(flow.members[index], index, flow.source, parent)?.0.placement
   }
 
   /// Call this when a part has returned to the queue, because its run may have got a host meanwhile.

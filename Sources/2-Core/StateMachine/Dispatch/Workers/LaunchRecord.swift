@@ -1,0 +1,61 @@
+import Messages
+import Units
+
+/// What the cluster needs in order to end an attempt with a launcher after its worker was lost.
+struct LaunchRecord: Hashable, Sendable {
+  /// The launch ID, which names the attempt's work outside the worker.
+  var id: String
+  var launcher: String
+  var options: [Label]
+  /// The features with which the worker described the launcher, without the launcher's name.
+  var traits: [String]
+  /// Whether the worker has been silent for so long that its supervisor has killed `run`.
+  var isOrphan = false
+
+  func has(_ trait: LauncherName.Trait) -> Bool { traits.contains(trait.rawValue) }
+
+  /// Whether the attempt becomes an orphan if its worker stays silent.
+  var canBecomeOrphan: Bool { !isOrphan && (has(.stopAnywhere) || has(.stopOnHost)) }
+
+  /// How long the work can outlive `run`, or nil if there is no limit.
+  var endsWithin: TimeSpan? {
+    let prefix = LauncherName.endsPrefix.utf8
+    return traits.first { $0.utf8.starts(with: prefix) }
+      .flatMap { UInt32(Substring($0.utf8.dropFirst(prefix.count))) }.map { .seconds(Int64($0)) }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.text(id)
+    record.text(launcher)
+    record.labels(options)
+    record.texts(traits)
+    record.flag(isOrphan)
+  }
+
+  static func read(from record: inout RecordReader) -> LaunchRecord {
+    LaunchRecord(
+      id: record.text(), launcher: record.text(),
+      options: (0..<record.items()).map { _ in Label(record.text(), record.text()) },
+      traits: record.texts(), isOrphan: record.flag())
+  }
+}
+
+extension LauncherName {
+  /// What a launcher supports. A worker declares each trait as the feature `NAME/TRAIT`.
+  enum Trait: String {
+    case background
+    case stopAnywhere = "stop-anywhere"
+    case stopOnHost = "stop-on-host"
+  }
+
+  /// Begins the trait that gives the number of seconds for which work can outlive `run`.
+  static let endsPrefix = "ends-"
+  /// The reason with which a worker reports that it has stopped a lost worker's attempt.
+  static let stopConfirmed = "STOP_CONFIRMED"
+
+  static func traitPrefix(of name: String) -> String { name + "/" }
+
+  static func feature(of name: String, _ trait: Trait) -> String {
+    traitPrefix(of: name) + trait.rawValue
+  }
+}

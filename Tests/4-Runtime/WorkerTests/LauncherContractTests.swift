@@ -1,0 +1,63 @@
+import Messages
+import Sandbox
+import Testing
+import Units
+
+@testable import Worker
+
+@Suite struct LauncherContractTests {
+  private func failure(
+    _ outcome: String, code: Int32, _ end: HandlerEndReason = .exited, isLaunched: Bool = true
+  ) throws -> EndReport.Failure? {
+    var worker = SimulatedWorker.connected()
+    worker.lease(5) { ($0.isLaunched, $0.successExitCodes) = (isLaunched, [255]) }
+    worker.write(5, .events, #"{"outcome": "\#(outcome)", "message": "why"}"# + "\n")
+    let attempt = try #require(worker.state.attempts.first)
+    return attempt.failure(HandlerExit(attempt: 5, reason: end, exitCode: code, signal: 0))
+  }
+
+  @Test func theLaunchersOutcomeReplacesTheExitCode() throws {
+    let cases: [(String, Int32, Outcome)] = [
+      ("not_started", 255, .failed), ("not_started", 0, .failed), ("disconnected", 1, .lost),
+      ("disconnected", 0, .lost), ("unknown", 255, .lost), ("out_of_memory", 255, .memory),
+    ]
+    for (word, code, outcome) in cases {
+      let found = try failure(word, code: code)
+      #expect(found?.outcome == outcome && found?.exitCode == nil && found?.error == "why")
+    }
+    #expect(try failure("disconnected", code: 255) == nil)
+    #expect(try failure("disconnected", code: 1, .timedOut)?.outcome == .timeout)
+  }
+
+  @Test func anInvalidOutcomeFailsTheAttempt() throws {
+    #expect(try failure("fine", code: 0)?.error.contains("must be one of not_started") == true)
+    #expect(try failure("unknown", code: 0, isLaunched: false)?.reason == "HANDLER_OUTPUT")
+  }
+
+  private func header(_ text: String) -> LauncherHeader {
+    LauncherHeader(name: "x", start: Bytes(text.utf8.prefix(LauncherHeader.maxBytes)))
+  }
+
+  @Test(
+    arguments: [
+      ("# carillon-requires: ssh", []), ("# carillon-ends-within: soon", []),
+      ("# carillon-supports: check new stop-on-host", ["x/stop-on-host"]),
+      ("# carillon-ends-within: 0s", ["x/ends-0"]),
+      ("# carillon-ends-within: 1500ms", ["x/ends-2"]),
+    ] as [(String, [String])])
+  func aLauncherHasOnlyTheTraitsThatItDeclares(line: String, traits: [String]) {
+    #expect(header("#!/bin/sh\n\(line)\n").traits == traits)
+  }
+
+  @Test func aCorrectionNeverPointsToAnotherMachine() {
+    let line = "\n# carillon-correctable: host_key"
+    let old = [Label("host", "a"), Label("host_key", "1")]
+    let (fixed, moved) = ([old[0], Label("host_key", "2")], [Label("host", "b"), old[1]])
+    #expect(header(line).options(old, correctedBy: fixed) == fixed)
+    for other in [moved, [fixed[1]], fixed + [Label("port", "23")]] {
+      #expect(header(line).options(old, correctedBy: other) == old)
+    }
+    let padding = String(repeating: "#", count: LauncherHeader.maxBytes - line.count + 4)
+    #expect(header(padding + line).options(old, correctedBy: moved) == old)
+  }
+}
