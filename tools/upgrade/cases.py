@@ -764,6 +764,8 @@ REQUESTS: list[Case] = [
 HOSTS: list[Case] = [
     ("HostService.ForgetHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("JobService.RollbackJob", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "version": 1}),
+    ("HostService.DrainHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
+    ("HostService.ResumeHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
     ("ExecutionService.RunCommand", "|UNIMPLEMENTED", {
         "command": "true", "placement": {"required": "host = nowhere"}, "target": {"mode": "ALL"}}),

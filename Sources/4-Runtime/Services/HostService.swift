@@ -12,6 +12,16 @@ struct HostService {
     typealias Method = Methods.HostService
     context.registerRead(&router, Method.listHosts, .listHosts)
     context.registerRead(&router, Method.getHost, .getHost)
+    context.registerWrite(&router, Method.drainHost, .drainHost)
+    context.registerWrite(&router, Method.resumeHost, .resumeHost)
+    context.node.serve(into: &router, Method.previewDrain, .read, isForwardable: true) {
+      [context] call in
+      do throws(Failure) {
+        try DrainPreview.start(call, context)
+      } catch {
+        call.fail(error, at: context.node.appliedPosition)
+      }
+    }
     context.registerWrite(&router, Method.forgetHost, .forgetHost)
   }
 }

@@ -86,6 +86,7 @@ public enum OutcomeRecord {
     case .releaseHold: HoldRecord.rules
     case .createIssuer, .updateIssuer: Issuer.rules
     case .acknowledgeIncident: Incident.rules
+    case .drainHost: Pause.rules
     case .createSilence: Silence.rules
     case .forgetHost: ForgetHostResponse.rules
     case .releaseDeliveries: ReleaseDeliveriesResponse.rules

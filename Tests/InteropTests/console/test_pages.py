@@ -143,6 +143,8 @@ FORMS = [
     ("freeze", "/freezes/-/new", "clusterctl freeze"),
     ("unfreeze", "/freezes/{freeze}/unfreeze", "clusterctl unfreeze"),
     ("worker-drain", "/workers/{worker}/drain", "clusterctl worker drain rack-a1"),
+    ("host-drain", "/hosts/{host}/drain", "clusterctl host drain"),
+    ("host-resume", "/hosts/{host}/resume", "clusterctl host resume"),
     ("worker-resume", "/workers/{worker}/resume", "--undo"),
     ("host-forget", "/hosts/{host}/forget", "clusterctl host forget"),
     ("execution-abandon", "/executions/{running}/abandon", "may still be running"),

@@ -1,6 +1,7 @@
 """Hosts, and attempts that an operator abandons."""
 
-from .cases import Acts, Guards, method, pages
+from .cases import Acts, Guards, Shown, Tested, method, pages
+from .world import in_days
 
 
 def joined(w, suffix=""):
@@ -16,6 +17,27 @@ def away(w, suffix=""):
     return host
 
 
+def drained(w):
+    request = {"host": away(w)}
+    w.api("DrainHost", **request)
+    return request
+
+
+method(
+    "DrainHost",
+    lambda w: {"host": away(w)},
+    {
+        "host": Acts(),
+        "note": Shown("why"),
+        "permanent": Shown(True),
+        "until_time": Shown(in_days(2)),
+        "hold_steps": Tested("StateMachineTests/HostMaintenanceTests.swift:heldStepsWaitForTheirWorkspace"),
+    },
+)
+method("ResumeHost", drained, {"host": Acts()})
+method(
+    "PreviewDrain", lambda w: {"host": away(w)}, {"host": Acts(), "duration": Guards("-1s")}, reads=True
+)
 method("GetHost", lambda w: {"host": away(w)}, {"host": Acts()}, reads=True)
 method(
     "ListHosts",

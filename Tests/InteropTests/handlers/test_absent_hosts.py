@@ -21,6 +21,28 @@ class AbsentHosts(NodeCase):
     def execution(self, execution):
         return self.api.ok("GET", f"/executions/{execution}")
 
+    def test_a_drained_host_gets_no_work_after_a_restart(self):
+        labels = "--label", "host=app1", "--label", "role=app"
+        worker = self.worker("app1", *labels)
+        options = "--command", "true", "--on", "role=app", "--schedule", "@every 20h"
+        self.ctl("job", "create", "vacuum", *options)
+        preview = self.ctl("host", "drain", "app1", "--for", "2d", "--dry-run")
+        self.assertIn("vacuum", preview.stdout)
+        self.assertIn("vacuum", self.ctl("schedule", "forecast", "--host", "app1,app2").stdout)
+        self.assertNotIn("vacuum", self.ctl("job", "list", "--host", "app2").stdout)
+        self.assertIn("/schedules/vacuum", self.page("/schedules/-/coming?filter=app1"))
+        self.page("/hosts/app1/drain", _key="drain", duration="45m", note="new kernel")
+        self.assertIn("and is safe to stop", self.ctl("host", "drain", "app1", "--wait").stdout)
+        worker.terminate()
+        worker.wait()
+        self.worker("app1-new", *labels)
+        eventually("it is back", lambda: self.api.ok("GET", "/hosts/app1")["state"] == "ONLINE")
+        execution = self.execute("vacuum")
+        self.assertIn("in maintenance", self.execution(execution)["waiting"]["detail"])
+        self.assertIn("new kernel", self.page("/hosts/app1"))
+        self.ctl("host", "resume", "app1")
+        self.assertEqual(self.ended(execution)["state"], "COMPLETED")
+
     def test_an_operator_moves_a_job_away_from_a_silent_host(self):
         self.api.ok("PUT", "/settings?updateMask=sessionTtl", {"sessionTtl": "2s"})
         self.api.ok("PUT", "/settings?updateMask=killGrace", {"killGrace": "1s"})

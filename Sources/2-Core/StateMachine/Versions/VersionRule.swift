@@ -321,6 +321,8 @@ public struct VersionRule: Sendable {
   public static let listsInEvents = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.
   public static let watchdog = VersionRule(since: .v11)
+  /// An attempt records its host even if the worker reports no boot and the job has no placement.
+  public static let hostsOfAllAttempts = VersionRule(since: .v11)
   /// A job and all its schedules are applied, versioned and rolled back together.
   public static let jobUnits = VersionRule(since: .v11)
   /// Whoever chose a run's time or values is its requester, and needs the rights for all that it causes.

@@ -84,7 +84,10 @@ struct Field: Sendable {
 
   /// Returns whether the path of an API violation refers to this field or to a value inside it.
   func covers(_ path: String) -> Bool {
-    let rest = path.hasPrefix(name) ? path[...] : path.drop { $0 != "." }.dropFirst()
+    // In a preview, `command` is the request of a one-off command, and not the field of that name.
+    let rest =
+      path.hasPrefix(name) && !path.hasPrefix("command.")
+      ? path[...] : path.drop { $0 != "." }.dropFirst()
     guard rest.hasPrefix(name) else { return false }
     return rest.dropFirst(name.count).first.map("/.[".contains) ?? true
   }

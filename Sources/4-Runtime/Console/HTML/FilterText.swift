@@ -18,11 +18,6 @@ enum FilterText {
     terms.filter { !$0.isEmpty }.joined(separator: " AND ")
   }
 
-  /// Converts the text of a Hosts field to a selector. A bare name can only mean a host.
-  static func hostSelector(_ text: String) -> String {
-    text.allSatisfy { $0.isLetter || $0.isNumber || "._-".contains($0) } ? term("host", text) : text
-  }
-
   static let waiting = "state = PENDING OR state = DELAYED OR state = BLOCKED"
   static let unsuccessful = "state = FAILED OR state = TIMEOUT OR state = EXPIRED"
 

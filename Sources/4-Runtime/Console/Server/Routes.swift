@@ -136,6 +136,8 @@ enum Routes {
     ("workers/*/resume", .form(WorkerPages.resume)),
     ("hosts", .page(HostPages.list)),
     ("hosts/*", .page(HostPages.one)),
+    ("hosts/*/drain", .form(HostMaintenancePages.drain)),
+    ("hosts/*/resume", .form(HostMaintenancePages.resume)),
     ("hosts/*/forget", .form(HostPages.forget)),
     ("modules", .page(ModulePages.list)),
     ("modules/-/apply", .form(ModuleUpload.apply)),

@@ -12,23 +12,35 @@ struct ForecastCall {
   private let call: NodeCall
   private let node: Node
   private let page: ForecastPage
+  private let encode: (ForecastResponse) -> Bytes
 
   /// The request size that a call is charged while it works off the event loop. This limits how
   /// many forecasts run at once.
   private static let weight = 1 << 20
 
   static func start(_ call: NodeCall, _ context: ServiceContext) throws(Failure) {
+    try start(call, context, ForecastRequest(decoding: call.request), needing: nil) { $1.encoded() }
+  }
+
+  /// - Parameters:
+  ///   - host: restricts the forecast to the runs that no other host can serve.
+  ///   - encode: makes the call's response from that host's encoded message and the forecast.
+  static func start(
+    _ call: NodeCall, _ context: ServiceContext, _ request: ForecastRequest, needing host: String?,
+    encode: @escaping (Bytes, ForecastResponse) -> Bytes
+  ) throws(Failure) {
     let node = context.node
-    let request = try ForecastRequest(decoding: call.request)
     let now = node.wallClock
     let page = try ForecastPage(request, now: now)
-    let scan = try ScheduleScan(filter: request.filter)
-    node.query(Query(.barrier, []), try context.freshness(call), for: call) { answer in
-      guard case .success = answer.result else { return call.finish(answer) }
+    let scan = try ScheduleScan(filter: request.filter, needing: host)
+    let query = host.map { Query(.getHost, GetHostRequest(host: $0).encoded()) }
+    node.query(query ?? Query(.barrier, []), try context.freshness(call), for: call) { answer in
+      guard case .success(let found) = answer.result else { return call.finish(answer) }
       let forecast = Forecast(
         after: page.after, end: page.end, size: page.size, now: now,
         zones: node.readMachine { $0.zones } ?? ZoneState())
-      ForecastCall(call: call, node: node, page: page).step(scan, forecast)
+      ForecastCall(call: call, node: node, page: page, encode: { encode(found, $0) }).step(
+        scan, forecast)
     }
   }
 
@@ -75,7 +87,7 @@ struct ForecastCall {
           outlook: ForecastCall.outlook(item, job)))
     }
     if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
-    call.respond(response.encoded(), at: node.appliedPosition)
+    call.respond(encode(response), at: node.appliedPosition)
   }
 
   private static func outlook(_ item: Forecast.Item, _ job: JobOutlook) -> ForecastResponse.Outlook
@@ -109,6 +121,9 @@ struct ForecastCall {
       if isHeld { notes.append("may not run: the cluster is on hold after a restore") }
       if item.due < job.queuePausedUntil {
         notes.append("will wait: queue '\(job.queue)' is paused")
+      }
+      if let host = job.drainedHost, item.due < job.drainedUntil {
+        notes.append("will wait: host '\(host)' is in maintenance")
       }
       if let cause = closed.stretch(from: item.due).cause {
         notes.append("will wait: queue '\(job.queue)' is closed by \(cause)")

@@ -32,6 +32,7 @@ struct ScheduleForecast: WatchableCommand {
   var until = "24h"
   @Option(help: "List only the runs of this job. Can be repeated.", completion: Completion.jobs)
   var job: [String] = []
+  @OptionGroup var hosts: HostFilterOption
   @Option(
     help: ArgumentHelp(
       "List only the runs of schedules that match this filter expression.", valueName: "expression")
@@ -50,7 +51,7 @@ struct ScheduleForecast: WatchableCommand {
     // Without --from, the period starts now according to the cluster's clock.
     var request = ForecastRequest(
       range: TimeRange(startTime: from == nil ? nil : start, endTime: end),
-      filter: FilterText.all([filter, FilterText.any("job", jobs)]))
+      filter: FilterText.all([filter, try hosts.term(), FilterText.any("job", jobs)]))
     let items = try await Listing<ForecastResponse.Item>(limit: limit) { size, token in
       (request.pageSize, request.pageToken) = (size, token)
       let page: ForecastResponse = try await cluster.read(Methods.ScheduleService.forecast, request)

@@ -26,6 +26,7 @@ struct JobList: WatchableCommand {
   @OptionGroup var global: GlobalOptions
   @Option(help: "Show only jobs that match this filter, such as 'queue = \"nightly\"'.")
   var filter = ""
+  @OptionGroup var hosts: HostFilterOption
   @Flag(help: "Show only jobs that have failed and not succeeded since.") var failing = false
   @Option(
     help: ArgumentHelp(
@@ -52,7 +53,7 @@ struct JobList: WatchableCommand {
   }
 
   func run(on cluster: Cluster) async throws {
-    let filter = FilterText.all([self.filter, failing ? "failing = true" : ""])
+    let filter = FilterText.all([self.filter, try hosts.term(), failing ? "failing = true" : ""])
     let jobs = try await Listing<Job>(limit: max(1, limit)) { size, token in
       let page: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs,

@@ -129,10 +129,12 @@ struct ScheduleList: ListCommand {
   @OptionGroup var listing: ListOptions
   @OptionGroup var global: GlobalOptions
   @Option(help: "Show only the schedules of this job.", completion: Completion.jobs) var job = ""
+  @OptionGroup var hosts: HostFilterOption
   @Option(help: "Show only schedules that match this filter, such as 'paused = true'.") var filter =
     ""
 
   func run(on cluster: Cluster) async throws {
+    let filter = FilterText.all([self.filter, try hosts.term()])
     let schedules = try await Listing<Schedule>(limit: listing.limit, filter: filter) {
       size, token in
       let page: ListSchedulesResponse = try await cluster.read(

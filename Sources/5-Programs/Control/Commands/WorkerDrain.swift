@@ -6,7 +6,8 @@ struct WorkerDrain: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "drain", abstract: "Drain a worker so that it takes no new executions.",
     discussion: """
-      The worker finishes the executions that it is already running.
+      The worker finishes the executions that it is already running. A restart ends the drain, so \
+      use 'clusterctl host drain' before a reboot.
 
       With --wait, the exit status is 0 once the worker is idle, 75 if it is still busy after \
       --timeout, and 1 if it starts accepting work again because of --undo or a restart.
@@ -48,7 +49,9 @@ struct WorkerDrain: ClusterCommand {
     let drained: Worker = try await cluster.write(Methods.WorkerService.drainWorker, request)
     guard wait else {
       return Printer(format: cluster.output).object(drained, name: drained.name) {
-        ["worker \(drained.name) \(undo ? "accepts work again" : "is draining")"]
+        let resumed =
+          drained.state == .active ? "accepts work again" : "is on a host in maintenance"
+        return ["worker \(drained.name) \(undo ? resumed : "is draining")"]
       }
     }
     let end = try await follow(drained, since: start, on: cluster)
@@ -148,7 +151,7 @@ struct DrainWatch {
       guard namesakes.contains(where: isSuccessor) else { return true }
       throw Problem(
         "worker \(worker.name) has restarted and accepts work again",
-        hint: "a drain does not survive a restart; drain the worker again", status: .failed)
+        hint: "a drain does not survive a restart; use 'clusterctl host drain'", status: .failed)
     case .unanswered(var problem):
       guard isLate ?? (now - answered >= DrainWatch.patience) else { return false }
       problem.hint = "worker \(worker.name) may still be running executions; run this command again"

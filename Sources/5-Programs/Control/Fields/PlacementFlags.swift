@@ -39,52 +39,28 @@ package struct PlacementFlags: ParsableArguments {
     return row
   }
 
-  /// Combines `texts` into a selector that requires all of them. Several values for one key are
-  /// alternatives, because a worker has only one value for each key. A bare name means a host.
+  /// Combines the values of a flag into one selector.
   package static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
-    var groups: [(key: Substring?, terms: [String])] = []
-    for text in texts.flatMap(expandingHosts) {
+    for text in texts {
       guard !text.allSatisfy(\.isWhitespace), !text.hasSuffix("=") else {
         throw Problem(
           "--\(flag) '\(text)' has no value",
           hint: "use a host name such as db1, or a label such as rack=b4", status: .usage)
       }
-      guard let (key, value) = label(text) else {
-        groups.append((nil, [text]))
-        continue
-      }
-      let term = "\(key) = \"\(value)\""
-      if let known = groups.firstIndex(where: { $0.key == key }) {
-        groups[known].terms.append(term)
-      } else {
-        groups.append((key, [term]))
-      }
     }
-    return groups.map { key, terms in
-      let text = terms.joined(separator: " OR ")
-      return groups.count > 1 && (key == nil || terms.count > 1) ? "(\(text))" : text
-    }.joined(separator: " AND ")
+    return HostSelector.text(texts)
   }
+}
 
-  /// Splits `KEY=VALUE`. Returns nil for any other selector.
-  private static func label(_ text: String) -> (key: Substring, value: Substring)? {
-    // Compiling the regular expression is slow, and the usual labels do not need it.
-    let parts = text.split(separator: "=", omittingEmptySubsequences: false)
-    let arePlain = parts.allSatisfy { part in
-      !part.isEmpty && part.allSatisfy { $0.isASCII && isPartOfName($0) }
-    }
-    if parts.count == 2, arePlain { return (parts[0], parts[1]) }
-    return text.wholeMatch(of: /([\w.\/-]+)=([^\s"'\\(),=]+)/).map { ($0.output.1, $0.output.2) }
-  }
+/// The flag that restricts a list of jobs, schedules or upcoming runs to some hosts.
+struct HostFilterOption: ParsableArguments {
+  @Option(
+    name: [.long, .customLong("on")],
+    help: "Show only what can run on these hosts, such as db1, db1,db2 or role=db.",
+    completion: Completion.placements)
+  var host: [String] = []
 
-  private static func isPartOfName(_ character: Character) -> Bool {
-    character.isLetter || character.isNumber || "._-".contains(character)
-  }
-
-  /// Turns `db1` or `db1,db2` into `host=` labels, and returns any other text unchanged.
-  private static func expandingHosts(_ text: String) -> [String] {
-    let names = text.split(separator: ",", omittingEmptySubsequences: false)
-    let areHosts = names.allSatisfy { !$0.isEmpty && $0.allSatisfy(isPartOfName) }
-    return areHosts ? names.map { "host=\($0)" } : [text]
+  func term() throws(Problem) -> String {
+    host.isEmpty ? "" : FilterText.term("host", try PlacementFlags.selector(host, "host"))
   }
 }

@@ -19,7 +19,8 @@ enum HostText {
       let state = host.awayTime.map { "AWAY since \(TimeText.moment($0, now: now))" } ?? "online"
       let workers = host.workers.prefix(3) + (host.workers.count > 3 ? ["…"] : [])
       let cells = [
-        host.name, state, "\(host.running)/\(host.capacity)", workers.joined(separator: ","),
+        host.name, state + (host.maintenance == nil ? "" : ", \(maintenance(of: host))"),
+        "\(host.running)/\(host.capacity)", workers.joined(separator: ","),
         host.softwareVersion, reason(of: host),
       ]
       table.add(cells + (wide ? [labels(of: host).joined(separator: ",")] : []))
@@ -34,10 +35,42 @@ enum HostText {
       "state": state(of: host, now: now), "workers": host.workers.joined(separator: ", "),
       "running": "\(host.running)", "capacity": "\(host.capacity)",
       "labels": labels(of: host).joined(separator: ", "), "jobs": host.jobs.joined(separator: ", "),
+      "maintenance": maintenance(of: host), "note": host.maintenance?.note ?? "",
       "version": host.softwareVersion, "booted": moment(host.bootTime),
       "joined": moment(host.createTime), "expires": moment(host.expireTime),
     ])
-    return ["host \(host.name)"] + fields
+    return ["host \(host.name)"] + fields + host.work.map { "  " + line($0, now: now) }
+  }
+
+  private static func maintenance(of host: Host) -> String {
+    host.maintenance.map { (host.drained ? "DRAINED" : "DRAINING") + ScheduleText.end(of: $0) }
+      ?? ""
+  }
+
+  static func line(_ work: Host.Work, now: Instant) -> String {
+    let end = work.usualEndTime.map {
+      $0 < now ? "takes longer than usual" : "usually ends at \(TimeText.moment($0, now: now))"
+    }
+    return
+      "\(work.execution) (\(work.job)), since \(TimeText.moment(work.startTime ?? now, now: now)): "
+      + (work.obstacle.isEmpty ? end ?? "its usual duration is unknown" : work.obstacle)
+  }
+
+  static func lines(_ preview: PreviewDrainResponse, for duration: TimeSpan, now: Instant)
+    -> [String]
+  {
+    let (work, length) = (preview.host?.work ?? [], TimeText.duration(duration))
+    var lines = ["in progress: \(work.count)"] + work.map { "  " + line($0, now: now) }
+    lines.append("scheduled runs that need this host within \(length): \(preview.runCount)")
+    if !preview.runs.isEmpty {
+      lines += ScheduleForecast.table(preview.runs, wide: false, now: now).lines.map { "  " + $0 }
+    }
+    let quiet = preview.quietTime.map {
+      "from \(TimeText.moment($0, now: now))"
+        + (work.isEmpty ? "" : ", if the work in progress has ended")
+    }
+    let none = "none before \(TimeText.moment(preview.searchEndTime ?? now, now: now))"
+    return lines + ["next \(length) that disturb nothing: \(quiet ?? none)"]
   }
 
   private static func labels(of host: Host) -> [String] {

@@ -398,7 +398,8 @@ struct JobTable: Sendable {
       queue: queue, module: versions[starting].definition.module,
       handler: versions[starting].definition.handler, runtime: versions[starting].runtime,
       requirements: versions[starting].requirements(with: rule), isSuspect: own?.isSuspect == true,
-      ignoresWindows: own?.share.ignoresWindows == true)
+      ignoresWindows: own?.share.ignoresWindows == true,
+      outlastsDrain: own?.share.outlastsDrain == true)
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {

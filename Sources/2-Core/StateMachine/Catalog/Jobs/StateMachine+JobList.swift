@@ -5,17 +5,18 @@ extension StateMachine {
   static let jobFields: [Filter.Field] = [
     .init("name", .name), "module", "queue", "handler", .init("enabled", .flag),
     .init("create_time", .time),
-    "owner", "command", "user", .init("failing", .flag),
+    "owner", "command", "user", "host", .init("failing", .flag),
     .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
     "labels.",
   ]
 
-  func value(ofJob slot: Int32, _ field: String) -> Filter.Value {
+  func value(ofJob slot: Int32, _ field: String, _ onHosts: HostFilter) -> Filter.Value {
     let current = jobs[job: slot].current
     switch field {
     case "name": return .text(jobs[job: slot].name)
     case "module": return .text(jobs[version: current].definition.module)
     case "queue": return .text(jobs[version: current].definition.queue)
+    case "host": return onHosts.value(demands(ofJob: slot), in: self)
     case "owner": return .text(jobs[job: slot].owner)
     case "handler": return .text(jobs[version: current].definition.handler)
     case "command": return .text(jobs[version: current].definition.message.command)
@@ -36,6 +37,8 @@ extension StateMachine {
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: StateMachine.jobFields,
       path: request.module + (request.enabled.map { " \($0)" } ?? ""))
+    try HostFilter.check(page.filter)
+    let onHosts = HostFilter(page.filter, in: self)
     let module =
       modules.index(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
     // Maps a module's name to the spelling that the filter uses, which may be the module's id.
@@ -59,7 +62,7 @@ extension StateMachine {
       { mayOnlyRun($0) ? jobForRunners($0) : reader.job($0, in: self, visibility) },
       { slot, field in
         if mayOnlyRun(slot), !RunnerView.filterFields.contains(field) { return .none }
-        guard field == "module" else { return value(ofJob: slot, field) }
+        guard field == "module" else { return value(ofJob: slot, field, onHosts) }
         let name = jobs[version: jobs[job: slot].current].definition.module
         return .text(spellings[name] ?? name)
       })

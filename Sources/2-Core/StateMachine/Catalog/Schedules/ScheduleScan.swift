@@ -5,6 +5,8 @@ public import Units
 /// loop. The scan resumes by id, so schedules may be created or deleted between two parts.
 public struct ScheduleScan: Sendable {
   private let filter: Filter
+  /// If set, only the schedules that no other host can serve are included.
+  private let neededHost: String?
   /// Whether to include paused and disabled schedules. They will not run, so they are only included
   /// if the filter names `paused` or `enabled`.
   private let includesInactive: Bool
@@ -17,9 +19,11 @@ public struct ScheduleScan: Sendable {
   private static let maxCopied = 2_048
   private static let maxWork = Filter.maxWork / 4
 
-  public init(filter text: String) throws(Failure) {
+  public init(filter text: String, needing host: String? = nil) throws(Failure) {
+    neededHost = host
     let fields = StateMachine.scheduleFields
     filter = try Filter(parsing: text, fields: fields)
+    try HostFilter.check(filter)
     let others = fields.filter { $0.name != "paused" && $0.name != "enabled" }
     includesInactive = (try? Filter(parsing: text, fields: others)) == nil
   }
@@ -36,6 +40,7 @@ public struct ScheduleScan: Sendable {
     let start = machine.schedules.lowerBound(from)
     var found: [ScheduleState] = []
     var work = 0
+    let (onHosts, own) = (HostFilter(filter, in: machine), neededHost.map(machine.workers(onHost:)))
     for index in start..<machine.schedules.schedules.count {
       guard index - start < ScheduleScan.maxExamined, found.count < ScheduleScan.maxCopied,
         work < ScheduleScan.maxWork
@@ -51,10 +56,15 @@ public struct ScheduleScan: Sendable {
       else { continue }
       if visibility.isLimited { work += 6 }
       guard visibility.shows(job: machine.schedules[index].job) else { continue }
+      if let own {
+        let demands = machine.demands(ofSchedule: index)
+        work += 20 * demands.count
+        guard demands.contains(where: { machine.depends($0, on: own) }) else { continue }
+      }
       var labelsRead = 0
       let matches = filter.matches(work: &work) { field in
         if field.hasPrefix("labels.") { labelsRead += 1 }
-        return machine.value(ofSchedule: index, field)
+        return machine.value(ofSchedule: index, field, onHosts)
       }
       if labelsRead > 0 {
         work += labelsRead * Filter.work(toDecode: machine.schedules[index].resource.count)
@@ -80,6 +90,9 @@ public struct JobOutlook: Hashable, Sendable {
   public var frozenUntil: Instant
   public var runsFrozenUntil: Instant
   public var usualDuration: TimeSpan?
+  /// The host in maintenance that the runs would wait for.
+  public var drainedHost: String?
+  public var drainedUntil = Instant.epoch
 }
 
 extension StateMachine {
@@ -89,7 +102,7 @@ extension StateMachine {
     }
     let current = jobs[job: job].current
     let slot = ownQueue(ofSchedule: index) ?? jobs[version: current].queue
-    let queue = queues[slot]
+    let (queue, drain) = (queues[slot], maintenance(stopping: job, queue: slot))
     return JobOutlook(
       name: jobs[job: job].name, isEnabled: jobs[version: current].definition.isEnabled,
       queue: queue.name,
@@ -99,7 +112,8 @@ extension StateMachine {
       frozenUntil: freezes.inForce.filter { covers($0, schedule: index) }.map(\.end).max()
         ?? .epoch,
       runsFrozenUntil: freeze(stopping: job, in: slot)?.end ?? .epoch,
-      usualDuration: usualDuration(ofJob: schedules[index].job))
+      usualDuration: usualDuration(ofJob: schedules[index].job), drainedHost: drain?.host,
+      drainedUntil: drain?.end ?? .epoch)
   }
 
   /// Returns the schedule that a request identifies by name or id.

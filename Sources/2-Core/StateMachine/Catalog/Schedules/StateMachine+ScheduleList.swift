@@ -4,11 +4,11 @@ import Units
 extension StateMachine {
   /// The fields that the filter of a schedule list or a forecast may use.
   static let scheduleFields: [Filter.Field] = [
-    "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
+    "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone", "host",
     .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "labels.",
   ]
 
-  func value(ofSchedule index: Int, _ field: String) -> Filter.Value {
+  func value(ofSchedule index: Int, _ field: String, _ onHosts: HostFilter) -> Filter.Value {
     switch field {
     case "name": .text(schedules[index].name)
     case "job": .text(jobs.slot(of: schedules[index].job).map { jobs[job: $0].name } ?? "")
@@ -16,6 +16,7 @@ extension StateMachine {
     case "enabled": .flag(schedules[index].isEnabled)
     case "paused": .flag(schedules[index].isPaused)
     case "expression": .text(schedules[index].expression)
+    case "host": onHosts.value(demands(ofSchedule: index), in: self)
     case "zone": .text(schedules[index].zone)
     case "create_time": .time(schedules[index].created)
     case "next_run_time": schedules[index].nextRun.map { .time($0) } ?? .none
@@ -30,6 +31,7 @@ extension StateMachine {
       of: listName("schedules"), request.pageSize, request.pageToken, request.filter,
       request.orderBy,
       fields: StateMachine.scheduleFields, path: request.job)
+    try HostFilter.check(page.filter)
     guard !request.job.isEmpty else {
       let indexes = schedules.schedules.indices
       return list(indexes, count: indexes.count - schedules.suspendedCount, page, visibility)
@@ -50,11 +52,12 @@ extension StateMachine {
   private func list<Indexes: RandomAccessCollection<Int>>(
     _ indexes: Indexes, count: Int, _ page: Page, _ visibility: Visibility
   ) -> QueryStep where Indexes.Index == Int {
+    let onHosts = HostFilter(page.filter, in: self)
     let selected = page.select(
       indexes, key: { schedules[$0].id.rawValue },
       isShown: { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) },
       storedBytes: { schedules[$0].resource.count },
-      { Rendering.schedule(self, $0) }, { value(ofSchedule: $0, $1) })
+      { Rendering.schedule(self, $0) }, { value(ofSchedule: $0, $1, onHosts) })
     return .answer(
       ListSchedulesResponse(
         schedules: selected.messages, nextPageToken: selected.token,

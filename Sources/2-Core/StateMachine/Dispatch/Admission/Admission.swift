@@ -108,7 +108,7 @@ enum Admission {
     let version = machine.jobs.startingVersion(
       of: machine.executions[slot].version, machine.executions[slot].placement)
     if machine.jobs[version: version].requirements != nil
-      || machine.executions[slot].placement != nil
+      || machine.executions[slot].placement != nil || machine.sessions[index].availability != .open
     {
       return canRun(kind(of: slot, in: machine), at: index, in: machine)
     }
@@ -139,13 +139,17 @@ enum Admission {
   }
 
   static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {
-    machine.jobs.kindName(
+    var kind = machine.jobs.kindName(
       machine.executions[slot].version, machine.executions[slot].queue,
       machine.executions[slot].placement)
+    kind.outlastsDrain = machine.executions[slot].share.outlastsDrain
+    return kind
   }
 
   static func canRun(_ kind: ReadyIndex.KindName, at index: Int, in machine: StateMachine) -> Bool {
-    machine.sessions[index].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
+    machine.sessions[index].isOpen(to: kind)
+      && machine.sessions[index].canRun(
+        kind, from: machine.queues[kind.queue].name, at: machine.version)
   }
 
   /// Returns the modules to which an admin-only secret limits the workers of this kind of work, if any.
@@ -198,7 +202,7 @@ enum Admission {
     let kind = kind(of: slot, in: machine)
     return machine.sessions.candidates(for: kind.requirements).contains { index in
       work += 1 + machine.sessions[index].handlers.count / 4
-      return machine.sessions[index].takesWork && canRun(kind, at: index, in: machine)
+      return machine.sessions[index].requestsWork && canRun(kind, at: index, in: machine)
         && permits(machine.access.rights(of: machine.sessions[index].principal), slot, in: machine)
     }
   }
@@ -219,7 +223,7 @@ enum Admission {
         !permits(machine.access.rights(of: session.principal), slot, in: machine)
       {
         workers.forbidden.append(session)
-      } else if session.isDraining {
+      } else if session.isDraining || !session.isOpen(to: kind) {
         workers.draining.append(session)
       } else if session.room > 0, !meetsSuspect(slot, at: index, in: machine) {
         workers.free.append(session)
@@ -237,7 +241,17 @@ extension SessionState {
   var room: Int { isDraining ? 0 : Int(capacity) - leases.count }
 
   /// Whether the worker will request more work, which it does unless it is draining or silent.
-  var takesWork: Bool { !isDraining && silentSince == nil }
+  var requestsWork: Bool { !isDraining && silentSince == nil }
+
+  /// Whether the worker requests work, and its host is in service.
+  var takesWork: Bool { requestsWork && availability == .open }
+
+  /// Whether the worker or its host has been drained.
+  var isOutOfService: Bool { isDraining || availability != .open }
+
+  func isOpen(to kind: ReadyIndex.KindName) -> Bool {
+    availability == .open || availability == .finishingRuns && kind.outlastsDrain
+  }
 
   /// Whether the worker accepts all queues and all handlers.
   var acceptsAll: Bool { queues.isEmpty && handlers.isEmpty }

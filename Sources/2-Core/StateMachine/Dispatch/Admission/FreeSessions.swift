@@ -24,6 +24,8 @@ public struct FreeSessions: Sendable {
     var runtimes: [String]
     /// Nil if the session may serve everything.
     var rights: AccessRights?
+    /// A session on a host in maintenance gets work only through the placement cache.
+    var isInService: Bool
   }
 
   struct Group: Sendable {
@@ -117,8 +119,9 @@ public struct FreeSessions: Sendable {
     var rights = access.isOn ? access.rights(of: session.principal) : nil
     if rights?.hasEverywhere(.worker) == true { rights = nil }
     let profile = Profile(
-      queues: session.queues, handlers: session.handlers, runtimes: session.runtimes, rights: rights
-    )
+      queues: session.queues, handlers: session.handlers, runtimes: session.runtimes,
+      rights: rights,
+      isInService: session.availability == .open)
     if members[index].group.map({ groups[$0].profile != profile }) ?? true {
       set(room: 0, at: index)
       members[index].group = group(with: profile)
@@ -131,6 +134,7 @@ public struct FreeSessions: Sendable {
     let group = groups.count
     groups.append(Group(profile: profile))
     byProfile[profile] = group
+    guard profile.isInService else { return group }
     if profile.queues.isEmpty { byQueue[nil, default: []].append(group) }
     for queue in profile.queues where byQueue[queue]?.last != group {
       byQueue[queue, default: []].append(group)

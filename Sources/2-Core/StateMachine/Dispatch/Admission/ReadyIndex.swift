@@ -15,9 +15,10 @@ struct ReadyIndex: Sendable {
     var requirements: Requirements?
     var isSuspect = false
     var ignoresWindows = false
+    var outlastsDrain = false
 
     /// Whether sessions must be considered one by one, instead of in groups.
-    var isDemanding: Bool { requirements != nil || isSuspect || ignoresWindows }
+    var isDemanding: Bool { requirements != nil || isSuspect || ignoresWindows || outlastsDrain }
   }
 
   /// The values that all groups of a job share.

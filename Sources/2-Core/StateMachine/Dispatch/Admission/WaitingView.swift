@@ -136,6 +136,10 @@ extension Rendering {
     _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers
   ) -> String {
     let draining = workers.draining
+    if let one = draining.lazy.compactMap({ machine.hosts.maintenance[$0.hostLabel] }).first {
+      let end = one.until.map { "until \($0)" } ?? "until you run 'clusterctl host resume'"
+      return "host '\(one.host)' is in maintenance \(end)"
+    }
     if let first = draining.first {
       return draining.count == 1
         ? "the only worker that can run this execution, '\(first.name)', is draining"

@@ -13,6 +13,8 @@ struct RunShare: Sendable, Hashable {
   /// The nearest enclosing run that took pool units.
   var lender = RecordID.none
   var ignoresWindows = false
+  /// Whether the part's run was in progress on a host when that host was drained.
+  var outlastsDrain = false
 }
 
 /// The pool units that runs hold and lend. A run uses the units that it holds or the units that its

@@ -9,6 +9,7 @@ struct HostTable: Sendable {
   private(set) var records: [UInt64: HostRecord] = [:]
   /// When the next host expires from the list.
   private(set) var soonestExpiry: Instant?
+  var maintenance = MaintenanceTable()
 
   static func key(_ name: String) -> UInt64 { Hash128(of: Bytes(name.utf8)).low }
 
@@ -82,6 +83,7 @@ struct HostTable: Sendable {
   }
 
   mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    maintenance.correct(rewind, &output)
     for (key, var record) in records.sorted(by: { $0.key < $1.key }) where record.seen > rewind.to {
       record.seen = rewind.to
       for index in record.boots.indices { rewind.clamp(&record.boots[index].time) }

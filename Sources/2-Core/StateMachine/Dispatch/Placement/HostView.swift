@@ -33,11 +33,18 @@ extension StateMachine {
     var entries = hosts.records.compactMapValues { record in
       record.listing.map { HostEntry(name: $0.name, listing: $0) }
     }
+    for one in hosts.maintenance.all where entries[HostTable.key(one.host)] == nil {
+      entries[HostTable.key(one.host)] = HostEntry(name: one.host)
+    }
     for index in sessions.sessions.indices {
       let name = sessions[index].hostLabel
       entries[HostTable.key(name), default: HostEntry(name: name)].sessions.append(index)
     }
     return entries
+  }
+
+  func hostNames(matching selector: LabelSelector) -> [String] {
+    hostEntries().values.filter { workers(of: $0).contains { selector.matches($0) } }.map(\.name)
   }
 
   private func isOnline(_ host: HostEntry) -> Bool {
@@ -47,7 +54,7 @@ extension StateMachine {
   private func awayTime(of host: HostEntry) -> Instant? {
     guard !isOnline(host) else { return nil }
     return (host.sessions.map { sessions[$0].silentSince } + [host.listing?.left])
-      .compactMap(\.self).max()
+      .compactMap(\.self).max() ?? hosts.maintenance[host.name]?.start
   }
 
   /// Returns the host's current sessions or, if it has none, its last ones. The newest comes last.
@@ -74,6 +81,10 @@ extension StateMachine {
     host.labels = workers.last?.labels ?? []
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last
     host.createTime = entry.listing?.joined ?? workers.first?.opened
+    host.maintenance = hosts.maintenance[entry.name]?.message
+    host.drained =
+      hosts.maintenance.availability(of: entry.name) == .closed
+      && attempts(needing: entry.name).isEmpty
     return host
   }
 
@@ -81,11 +92,19 @@ extension StateMachine {
     let name = request.host
     let entry = HostEntry(
       name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name))
-    guard entry.listing != nil || !entry.sessions.isEmpty else {
+    guard entry.listing != nil || !entry.sessions.isEmpty || hosts.maintenance[name] != nil else {
       return .refused(.notFound(.host, name: name))
     }
     var host = message(of: entry)
-    let visible = jobs(naming: name).filter { visibility.shows(job: jobs[job: $0].id) }
+    host.work = work(on: name, visibility)
+    let own = workers(onHost: name)
+    let visible = jobs.order.filter { job in
+      isListed(job, in: "", visibility)
+        && demands(ofJob: job).contains {
+          $0.selectors.flatMap(\.namedHosts).contains(name)
+            || (!$0.selectors.isEmpty || $0.hosts > 1) && isServed($0, by: own)
+        }
+    }
     host.jobs = Array(visible.map { jobs[job: $0].name }.sorted().prefix(Self.maxNamesPerHost))
     return .answer(host.encoded())
   }
@@ -106,7 +125,8 @@ extension StateMachine {
     var page = try Page(
       of: "hosts", request.pageSize, request.pageToken, request.filter, "create_time",
       fields: [
-        "name", .init("state", .oneOf(["ONLINE", "AWAY"])), .init("away_time", .time), "labels.",
+        "name", .init("state", .oneOf(["ONLINE", "AWAY"])), .init("away_time", .time),
+        .init("maintenance", .flag), "labels.",
       ])
     let entries = hostEntries()
     let away = entries.values.count { !isOnline($0) }
@@ -129,6 +149,7 @@ extension StateMachine {
         switch field {
         case "name", "labels.host": return .text(host.name)
         case "state": return .text(isOnline(host) ? "ONLINE" : "AWAY")
+        case "maintenance": return .flag(hosts.maintenance[host.name] != nil)
         case "away_time": return awayTime(of: host).map { .time($0) } ?? .none
         default: return label(field, workers(of: host).last?.labels ?? [])
         }

@@ -22,11 +22,13 @@ extension StateMachine {
     let booted = record.boots.isEmpty ? min(session.capabilities.bootTime ?? .epoch, time) : time
     var boot = record.boots.first { $0.id == id } ?? HostRecord.Boot(id: id, time: booted)
     let started = Set(boot.startedJobs)
-    let due = jobs.order.filter { job in
+    // The jobs of a host in maintenance start when that ends, and only for the last boot.
+    let due = (hosts.maintenance[session.hostLabel] == nil ? jobs.order : []).filter { job in
       let current = jobs[job: job].current
       return jobs[version: current].runsAtBoot && jobs[version: current].definition.isEnabled
         && !jobs[job: job].isDeleting && jobs[job: job].updated <= boot.time
-        && !started.contains(jobs[job: job].id) && takes(session, current)
+        && !started.contains(jobs[job: job].id)
+        && mayRun(jobs.kindName(current, jobs[version: current].queue, nil), on: session)
     }.prefix(StateMachine.maxBootJobs)
     guard entry.room >= due.count + StateMachine.margin else { throw .entryFull }
     boot.startedJobs += due.map { jobs[job: $0].id }
@@ -36,7 +38,7 @@ extension StateMachine {
 
   /// The number of boot jobs that one entry has record ids for. Any others start when a worker on
   /// the host next connects.
-  private static let maxBootJobs = 50_000
+  static let maxBootJobs = 50_000
 
   /// Creates the executions for a boot. They ignore queue depth limits, because nobody would
   /// request them again.
@@ -51,8 +53,8 @@ extension StateMachine {
     }
   }
 
-  private func takes(_ session: SessionState, _ jobVersion: Int32) -> Bool {
-    let kind = jobs.kindName(jobVersion, jobs[version: jobVersion].queue, nil)
+  /// Whether a worker is able and permitted to run a kind of work.
+  func mayRun(_ kind: ReadyIndex.KindName, on session: SessionState) -> Bool {
     let queue = queues[kind.queue].name
     guard session.canRun(kind, from: queue, at: version) else { return false }
     return !access.isOn

@@ -9,7 +9,7 @@ extension SessionState {
   var isEphemeral: Bool { labels.value(of: "ephemeral") == "true" }
 
   /// Whether a user chose the host's name explicitly, as `worker join-command` does.
-  fileprivate var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
+  var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
 }
 
 /// Tracks hosts as they come and go. A host's sessions determine whether it is online, and its
@@ -69,6 +69,7 @@ extension StateMachine {
   /// Unlisted hosts, such as those of library workers, are known while fleet runs wait for them.
   func knows(host name: String) -> Bool {
     hosts[name]?.listing != nil || !sessions(onHost: name).isEmpty || !flows.departed[name].isEmpty
+      || hosts.maintenance[name] != nil
   }
 
   mutating func forgetHost(
@@ -88,11 +89,12 @@ extension StateMachine {
     guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
-    if let silence = noticeState.silences.find(host: name) {
+    if noticeState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
       // The finding would otherwise outlast the silence by minutes, and be announced.
       endFinding(key: IncidentID(.hosts, name).text, &output)
-      lift(silence, &output)
     }
+    endMaintenance(of: name, &output)
+    if let silence = noticeState.silences.find(host: name) { lift(silence, &output) }
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
     forgetLeftOut(host: name, &output)

@@ -87,13 +87,15 @@ struct HandlerBuilds: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// Returns the host of a running execution. For a library worker it returns an empty string
-  /// unless the execution has a placement, because the host would only enlarge the record.
+  /// Returns the host of a running execution. It is empty if the worker names no host and the job is
+  /// not placed, because the record would only repeat the worker's name.
   func host(of slot: Int32) -> String {
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil
         || jobs[version: executions[slot].version].requirements?.concernsHost == true
         || version.follows(.listedHosts) && !sessions[index].capabilities.bootId.isEmpty
+        || version.follows(.hostsOfAllAttempts)
+          && (!sessions[index].host.isEmpty || sessions[index].hasNamedHost)
     else { return "" }
     return sessions[index].hostLabel
   }

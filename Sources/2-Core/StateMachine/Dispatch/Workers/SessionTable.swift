@@ -11,6 +11,8 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var opened = Instant.epoch
   public internal(set) var capacity: UInt32 = 1
   public internal(set) var isDraining = false
+  /// A copy of the availability of the worker's host, so that a grant needs no lookup.
+  var availability = HostAvailability.open
   public internal(set) var drain = DrainOrder()
   /// When the leader stopped waiting for the session's worker. Such a session is only kept for
   /// attempts with `without_contact`. Set from machine version 10 on.
@@ -55,7 +57,7 @@ public struct SessionState: Sendable, Hashable {
     record.number(UInt64(capacity))
     let hasOrder = drain != DrainOrder()
     let marks: UInt8 = (isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4)
-    record.byte(silentSince == nil ? marks : marks | 0x80)
+    record.byte(marks | availability.rawValue << 3 | (silentSince == nil ? 0 : 0x80))
     if let silentSince { record.time(silentSince) }
     if hasOrder { drain.write(to: &record) }
     if !builds.isEmpty { builds.write(to: &record) }
@@ -85,6 +87,7 @@ public struct SessionState: Sendable, Hashable {
     capacity = UInt32(truncatingIfNeeded: record.number())
     let marks = record.byte()
     isDraining = marks & 1 != 0
+    availability = HostAvailability(rawValue: marks >> 3 & 3) ?? .closed
     if marks & 0x80 != 0 { silentSince = record.time() }
     if marks & 2 != 0 { drain = DrainOrder(from: &record) }
     if marks & 4 != 0 { builds = HandlerBuilds(from: &record) }
@@ -143,6 +146,16 @@ struct SessionTable: Sendable {
 
   mutating func set(_ capabilities: Capabilities, at index: Int) {
     self[index].capabilities = capabilities
+    revision += 1
+  }
+
+  mutating func set(
+    _ availability: HostAvailability, at indexes: [Int], _ output: inout ApplyOutput
+  ) {
+    for index in indexes {
+      self[index].availability = availability
+      output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
+    }
     revision += 1
   }
 

@@ -13,6 +13,7 @@ extension StateMachine {
     session.id = entry.nextID()
     session.principal = principal
     session.opened = time
+    session.availability = hosts.maintenance.availability(of: session.hostLabel)
     sessions.append(session)
     flows.departed.remove(replacedBy: session, &output)
     output.insert(Keys.key(.session, session.id), session.encoded())

@@ -77,7 +77,7 @@ extension Rendering {
     var worker = Worker(name: session.name, id: session.id.text)
     worker.version = 1
     worker.state =
-      !session.isDraining ? .active : session.leases.isEmpty ? .drained : .draining
+      !session.isOutOfService ? .active : session.leases.isEmpty ? .drained : .draining
     worker.softwareVersion = session.version
     worker.queues = session.queues
     worker.handlers = session.handlers.map { named in
@@ -118,7 +118,7 @@ extension StateMachine {
         let session = self.sessions[index]
         switch field {
         case "name": return .text(session.name)
-        case "draining": return .flag(session.isDraining)
+        case "draining": return .flag(session.isOutOfService)
         case "create_time": return .time(session.opened)
         case "labels.host": return .text(session.hostLabel)
         default: return label(field, session.labels)

@@ -212,6 +212,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   // Hosts.
   case forgetHost = 320
   case abandonExecution = 321
+  case drainHost = 322
+  case resumeHost = 323
 
   // One-off commands.
   case runCommand = 361

@@ -87,6 +87,8 @@ extension StateMachine {
     case .appendLogs: try appendLogs(command.request(), command, &output)
     case .reportProgress: try reportProgress(command.request(), command, &output)
     case .extendLease: try extendLease(command.request(), command, &output)
+    case .drainHost: try drainHost(command.request(), command, &output)
+    case .resumeHost: try resumeHost(command.request(), &output)
     case .drainWorker: try drainWorker(command.request(), &output)
     case .claimSession: try claimSession(command, &output)
     case .setCapabilities: try setCapabilities(command.request(), command, &output)

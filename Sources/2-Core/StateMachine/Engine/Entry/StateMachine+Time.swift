@@ -63,7 +63,7 @@ extension StateMachine {
     case .makeUp:
       freezes.makingUp != nil && heldSince == nil ? time + StateMachine.pauseBetweenSteps : nil
     case .queuePauses: queues.pauseEnds.first?.time
-    case .hosts: hosts.soonestExpiry
+    case .hosts: min(hosts.soonestExpiry ?? .distantFuture, hosts.maintenance.soonest)
     case .suspects: sessions.suspects.ends.first?.when
     }
   }
@@ -94,7 +94,9 @@ extension StateMachine {
       case .schedulePauses: endSchedulePauses(&output)
       case .makeUp: advanceMakeUp(&output)
       case .queuePauses: endQueuePauses(&output)
-      case .hosts: hosts.unlistExpired(at: time, &output)
+      case .hosts:
+        hosts.unlistExpired(at: time, &output)
+        if hosts.maintenance.soonest <= time { advanceMaintenance(&output) }
       case .suspects: clearSuspects(&output)
       }
     }

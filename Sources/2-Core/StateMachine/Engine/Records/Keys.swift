@@ -59,6 +59,7 @@ public import Units
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
 /// 42 root                     number of executions in a chain of causes
+/// 43 maintenance              HostMaintenance
 /// 44 execution                PendingBatch, keyed by its first execution
 /// 45 execution                how much of that batch has been created
 /// 46 event                    EventRecord of a delayed event
@@ -162,6 +163,7 @@ public enum Keys {
     case live = 0x40
     case deadLetter = 0x41
     case root = 0x42
+    case maintenance = 0x43
     case batch = 0x44
     case batchProgress = 0x45
     case delayedEvent = 0x46

@@ -84,6 +84,7 @@ extension StateMachine {
           return false
         }
         machine.access.put(token)
+      case .maintenance: return machine.hosts.maintenance.load(key, value)
       case .silence: return machine.noticeState.silences.load(key, value)
       case .issuer: return machine.access.issuers.load(key, value)
       case .revocation: return machine.access.revocations.load(key, value)

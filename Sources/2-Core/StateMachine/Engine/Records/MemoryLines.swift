@@ -29,6 +29,7 @@ extension StateMachine {
       for binding in access.bindings {
         add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
       }
+    case .maintenance: return hosts.maintenance.records.memoryLines
     case .silence: return noticeState.silences.memoryLines
     case .issuer: return access.issuers.memoryLines
     case .revocation: return access.revocations.memoryLines

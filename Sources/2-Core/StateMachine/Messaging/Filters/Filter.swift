@@ -64,6 +64,8 @@ struct Filter: Sendable, Hashable {
     case bytes(String)
     /// The result of a term that the caller has already evaluated.
     case decided(Bool)
+    /// All the texts that the field equals, and the work that it took to find them.
+    case among([String], work: Int)
     case number(UInt64)
     case time(Instant)
     case flag(Bool)
@@ -181,6 +183,7 @@ extension Filter.Term {
     case .unknown: return nil
     case .none: return false
     case .decided(let holds): return holds
+    case .among(let texts, _): return texts.contains(text) == (op == .equal)
     case .bytes(let found):
       if let exactSearch { return text == "*" ? !found.isEmpty : exactSearch.isFound(in: found) }
       if found.utf8.elementsEqual(text.utf8) { return op.holds(0, 0) }
@@ -198,6 +201,7 @@ extension Filter.Term {
   }
 
   func work(for value: Filter.Value) -> Int {
+    if case .among(_, let work) = value { return work }
     if case .bytes(let found) = value { return 1 + found.utf8.count / 16 }
     guard case .text(let found) = value else { return 1 }
     let isByBytes = op != .has || search != nil || exactSearch != nil && TextSearch.isSimple(found)

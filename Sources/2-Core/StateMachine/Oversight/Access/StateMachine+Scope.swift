@@ -105,6 +105,11 @@ extension StateMachine {
       return CommandScope([], subject: nil)
     case .setCapabilities: return CommandScope([], subject: nil)
     case .forgetHost: return .cluster(try read(ForgetHostRequest.self).host)
+    case .resumeHost: return .cluster(try read(ResumeHostRequest.self).host)
+    case .drainHost:
+      let request = try read(DrainHostRequest.self)
+      return .cluster(
+        request.host + (request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""))
     case .drainWorker:
       let request = try read(DrainWorkerRequest.self)
       return .cluster(request.worker + (request.undo ? " undo=true" : ""))

@@ -42,6 +42,7 @@ extension StateMachine {
       case .abandonExecution: try (command.request() as AbandonExecutionRequest).reason
       case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
       case .closeSession: try (command.request() as CloseSessionRequest).reason
+      case .drainHost: try (command.request() as DrainHostRequest).note
       case .drainWorker: try (command.request() as DrainWorkerRequest).note
       case .disableJob: try (command.request() as DisableJobRequest).note
       case .rollbackJob: "version=\(try JobRollback(command).restored)"

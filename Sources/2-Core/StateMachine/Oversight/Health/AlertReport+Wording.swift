@@ -49,7 +49,14 @@ extension AlertReport {
   }
 
   func alert(about host: AbsentHost) -> Alert {
-    Alert(
+    guard !host.isDrained else {
+      return Alert(
+        kind: .absentHost, subject: host.name,
+        message: "The host has been in maintenance for \(AlertReport.text(now - host.since)).",
+        nextStep: "Run 'clusterctl host resume \(AlertReport.argument(host.name))', "
+          + "or drain the host again with --for or --permanent.", time: host.since)
+    }
+    return Alert(
       kind: .absentHost, subject: host.name,
       message: "The host has been away for \(AlertReport.text(now - host.since)).",
       nextStep: """
@@ -125,7 +132,7 @@ extension AlertReport {
 
   /// Returns the name for use in a suggested command, or a placeholder if a shell would interpret
   /// it. Workers choose their own host names, and users copy these commands.
-  private static func argument(_ name: String) -> String {
+  static func argument(_ name: String) -> String {
     let isPlain = name.allSatisfy {
       $0.isASCII && ($0.isLetter || $0.isNumber || "._-@+".contains($0))
     }

@@ -7,6 +7,8 @@ public struct AlertReport: Sendable {
   public struct AbsentHost: Sendable {
     public var name: String
     public var since: Instant
+    /// Whether the host is online, but in a maintenance that seems to be forgotten.
+    var isDrained = false
   }
 
   public struct UnreachableRecipient: Sendable {
@@ -61,7 +63,7 @@ extension StateMachine {
     var report = AlertReport()
     report.now = max(now, time)
     if !omitJobs { report.jobs = wordedHealth(at: report.now, visibility) }
-    report.hosts = absentHosts.sorted { ($1.since, $0.name) < ($0.since, $1.name) }
+    report.hosts = missedHosts(at: report.now).sorted { ($1.since, $0.name) < ($0.since, $1.name) }
     report.recipients = unreachableRecipients(visibility)
     report.consumers = consumerStatistics()
       .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }

@@ -193,6 +193,12 @@ extension JobHealth {
           "The queue '\(subject)' has been paused", "queue resume \(subject)",
           "queue pause \(subject) --permanent"
         )
+      case .hostDrained:
+        (
+          "The host '\(subject)' has been in maintenance",
+          "host resume \(AlertReport.argument(subject))",
+          "host drain \(AlertReport.argument(subject)) --permanent"
+        )
       case .frozen: ("A freeze has been in effect", "unfreeze \(subject)", "")
       case .jobDisabled, nil:
         ("The job has been disabled", "job enable \(job)", "job disable \(job) --permanent")

@@ -12,7 +12,8 @@ extension StateMachine {
   func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
     let end = max(
       noticeState.silences.find(job: job)?.end ?? .epoch,
-      noticeState.silences.find(host: host)?.end ?? .epoch)
+      noticeState.silences.find(host: host)?.end ?? .epoch, hosts.maintenance[host]?.until ?? .epoch
+    )
     return end > time ? end : nil
   }
 

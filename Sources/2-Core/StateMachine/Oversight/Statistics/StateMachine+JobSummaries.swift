@@ -63,6 +63,8 @@ extension StateMachine {
         "words", .fieldInvalid,
         "too many search words (\(words.count)): the limit is \(StateMachine.maxWords)")
     }
+    try HostFilter.check(filter)
+    let onHosts = HostFilter(filter, in: self)
     let decodes = filter.terms.count {
       $0.field.hasPrefix("labels.") || ["command", "user"].contains($0.field)
     }
@@ -76,7 +78,9 @@ extension StateMachine {
       examined += 1
       let size = jobs[version: jobs[job: slot].current].definition.resource.count
       work += (decodes + min(words.count, 1)) * Filter.work(toDecode: size)
-      if filter.matches(work: &work, { value(ofJob: slot, $0) }), has(slot, words, work: &work) {
+      if filter.matches(work: &work, { value(ofJob: slot, $0, onHosts) }),
+        has(slot, words, work: &work)
+      {
         var key = JobSummaryKey(slot, reader.problems(of: slot, in: self), in: self)
         key.isReportedByFlow = isReportedByFlow(slot, key.problems) {
           isListed($0, in: request.module, visibility)

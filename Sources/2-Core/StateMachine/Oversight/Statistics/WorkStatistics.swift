@@ -79,13 +79,13 @@ extension StateMachine {
     }
     if ledger.isOpen { statistics.retained = ledger.totals }
     for index in sessions.sessions.indices {
-      if sessions[index].isDraining {
+      if sessions[index].isOutOfService {
         statistics.workers.draining += 1
       } else {
         statistics.workers.active += 1
       }
       statistics.slots.busy += sessions[index].leases.count
-      statistics.slots.free += max(0, sessions[index].room)
+      statistics.slots.free += sessions[index].isOutOfService ? 0 : max(0, sessions[index].room)
     }
     return statistics
   }

@@ -11,7 +11,11 @@ package struct JobStop: Hashable, Sendable {
     case moduleDisabled = "MODULE_DISABLED"
     case queuePaused = "QUEUE_PAUSED"
     case frozen = "FROZEN"
+    case hostDrained = "HOST_DRAINED"
   }
+
+  /// After this time, a stop without an end is reported as forgotten.
+  static let usualLimit = TimeSpan.hours(7 * 24)
 
   package var kind: Kind
   /// The name or id with which the stop is lifted.
@@ -96,6 +100,9 @@ extension StateMachine {
     }
     for pause in state.endedPauses {
       add(.queuePaused, state.name, pause.lowerBound, pause.upperBound, false)
+    }
+    if let drain = maintenance(stopping: job, queue: queue) {
+      add(.hostDrained, drain.host, drain.start, drain.end, drain.isPermanent)
     }
     for freeze in freezes.all where freeze.end > start {
       guard

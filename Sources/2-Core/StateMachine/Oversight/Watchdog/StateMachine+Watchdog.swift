@@ -173,6 +173,7 @@ extension JobProblem {
     guard reason == .stopped else { return nil }
     switch JobStop.Kind(rawValue: detail) {
     case .frozen: return "freeze/\(subject)"
+    case .hostDrained: return "hosts/\(subject)"
     case .queuePaused: return "queue/\(subject)"
     case .moduleDisabled: return "module/\(subject)"
     default: return nil

@@ -71,7 +71,7 @@ extension StateMachine {
       verdict: record.verdict, lastSuccess: success, settled: settled,
       cancellations: statistics.history.runs.map(\.ended).filter { $0 > settled },
       startLimit: policy.startLimit + (requestRules(of: job)?.deduplication?.window ?? .zero),
-      stopLimit: policy.stoppedFor ?? .hours(7 * 24),
+      stopLimit: policy.stoppedFor ?? JobStop.usualLimit,
       successPeriod: policy.successWithin.map { (max(success, watch.expectedSince, released), $0) },
       hasImposedPause: hasImposedPause)
     guard isExpected else { return watched }

@@ -113,13 +113,15 @@ struct FlowOptions: Sendable, Hashable {
     (item, itemNumber) = (record.blob(), record.count())
     guard mask & 4 != 0 else { return }
     (run, boundHost, siteOwner) = (record.id(), record.text(), record.id())
-    share = RunShare(lender: record.id(), ignoresWindows: record.flag())
+    share = RunShare(
+      lender: record.id(), ignoresWindows: record.flag(), outlastsDrain: mask & 64 != 0)
     (payloadOwner, payloadBytes) = (record.id(), record.count())
   }
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    record.byte((memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (isWholeRun ? 4 : 0))
+    let mask: UInt8 = (memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (isWholeRun ? 4 : 0)
+    record.byte(share.outlastsDrain ? mask | 64 : mask)
     if let memberIndex { record.number(memberIndex) }
     record.number(depth)
     record.text(step)

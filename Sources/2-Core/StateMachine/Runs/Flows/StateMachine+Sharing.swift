@@ -10,6 +10,8 @@ extension StateMachine {
     options.share.lender = flow.progress.held.pools.isEmpty ? above.share.lender : options.parent
     let queue = new.queue ?? jobs[version: new.version ?? jobs[job: new.job].current].queue
     let scope = windowScope(of: options, in: queue)
+    options.share.outlastsDrain =
+      executions.slot(of: options.parent).map { executions[$0].share.outlastsDrain } ?? false
     options.share.ignoresWindows =
       isCleanupPart(options)
       || scope.flatMap { flows[$0.run]?.progress.startedIn.contains($0.key) } == true

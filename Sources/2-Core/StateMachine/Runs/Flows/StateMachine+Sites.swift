@@ -176,6 +176,7 @@ extension StateMachine {
         mayMove
         ? StateMachine.waitBeforeMove
         : isCleanupPart(options)
+          || hosts.maintenance[options.boundHost] != nil
           ? cleanupWait(for: options.boundHost, limit: nil) : Target().hostWait
       guard hasWaited(wait, slot, isAway: isAway, &budget, &output) else { continue }
       guard mayMove else {

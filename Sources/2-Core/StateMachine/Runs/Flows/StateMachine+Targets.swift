@@ -83,11 +83,7 @@ extension StateMachine {
     {
       return kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
     }
-    let queue = queues[kind.queue].name
-    return session.canRun(kind, from: queue, at: self.version)
-      && (!access.isOn
-        || access.rights(of: session.principal).serves(
-          queue: queue, module: kind.module, handler: kind.handler))
+    return mayRun(kind, on: session)
   }
 
   private func matchingHosts(_ search: HostSearch, _ target: Target) -> [Bytes: TargetHost] {
@@ -215,7 +211,8 @@ extension StateMachine {
       }
       let limit = target.waitForHost == nil ? nil : target.hostWait
       let wait = isCleanup ? cleanupWait(for: host, limit: limit) : target.hostWait
-      if hasWaited(wait, slot, isAway: isAway, &budget, &output) {
+      let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
+      if hasWaited(isHeld ? nil : wait, slot, isAway: isAway, &budget, &output) {
         finish(slot, .expired, reason: FlowReason.hostAway, &output)
       }
     }

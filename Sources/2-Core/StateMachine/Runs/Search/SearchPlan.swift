@@ -228,7 +228,8 @@ extension StateMachine {
         executions[slot], job: jobs[job: executions[slot].job].id,
         queue: queues[executions[slot].queue].name, at: time)
       if namesRunner, let index = sessions.index(of: executions[slot].session) {
-        candidate.set(Candidate.Runner(worker: sessions[index].name, host: host(of: slot)))
+        candidate.set(
+          Candidate.Runner(worker: sessions[index].name, host: sessions[index].hostLabel))
       }
       if sparesBegunFlows { candidate.isSpared = isSparedByPurge(slot, known: &begun) }
       return candidate

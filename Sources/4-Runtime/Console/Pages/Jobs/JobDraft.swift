@@ -50,7 +50,7 @@ struct JobDraft: Sendable {
     values.fields.removeAll { !paths.contains($0.name) }
     for name in ["placement.required", "placement.preferred"] where !form.text(name).isEmpty {
       let text = form.text(name)
-      let selector = FilterText.hostSelector(text)
+      let selector = HostSelector.text([text])
       if selector != text { values.input.set(name, selector) }
     }
     let lines = form.lines("secrets")

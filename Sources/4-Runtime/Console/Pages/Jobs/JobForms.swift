@@ -31,7 +31,7 @@ enum JobForms {
       .excerpt(job.description, bytes: 1_000), job.target?.html, made == nil ? nil : other)
     /// The plan does not depend on the payload, which may still be incomplete.
     @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
-      let on = FilterText.hostSelector(values.text("placement.required"))
+      let on = HostSelector.text([values.text("placement.required")])
       let hosts = try target.read(values, into: job).target
       return EnqueueRequest(
         job: job.name,

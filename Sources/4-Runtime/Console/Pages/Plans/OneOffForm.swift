@@ -24,7 +24,7 @@ enum OneOffForm {
       .hiding(Passwords.hiding(inText:)).required,
       Field(
         "placement.required", "Hosts", .text, earlier.placement?.required ?? "",
-        hint: "A host name such as db1, or a filter on worker labels such as role = web."),
+        hint: "Host names such as db1,db2, or a filter on worker labels such as role = web."),
     ]
     let process = [
       Field("user", "User", hint: "Default: the worker's user."),
@@ -49,7 +49,7 @@ enum OneOffForm {
       form.about += " <b>The user, directory, environment and timeout were not copied.</b>"
     }
     @Sendable func request(_ values: FormValues) throws(Failure) -> RunCommandRequest {
-      let on = FilterText.hostSelector(values.text("placement.required"))
+      let on = HostSelector.text([values.text("placement.required")])
       let priority: UInt32 = try values.number("priority") ?? 0
       return RunCommandRequest(
         command: values.text("command"), placement: on.isEmpty ? nil : Placement(required: on),

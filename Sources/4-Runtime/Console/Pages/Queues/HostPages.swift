@@ -84,11 +84,16 @@ enum HostPages {
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [
+            HostMaintenancePages.buttons(host, visit),
             IncidentPages.silenceButton(host: host.name, visit.overCluster),
             forgetButton(host, visit),
           ]),
-        "<p>\(HTML.line(state(of: host), reason(of: host)))</p>",
+        "<p>\(HTML.line(state(of: host) + HostMaintenancePages.badge(host), reason(of: host)))</p>",
         try await IncidentPages.callouts(host: host.name, visit), facts,
+        .section(
+          "Work that needs this host",
+          aside: .link("All runs in the next 24 hours", Link.forecast.with("filter", term)),
+          try await HostMaintenancePages.preview(for: nil, visit)),
         .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
           "Running executions", aside: more(running, .executions(where: term, "state = RUNNING")),
@@ -133,7 +138,8 @@ enum HostPages {
       table.add(
         host.name,
         [
-          .link(markup: .excerpt(host.name), .host(host.name)), state(of: host),
+          .link(markup: .excerpt(host.name), .host(host.name)),
+          state(of: host) + HostMaintenancePages.badge(host),
           host.state == .online ? load : reason(of: host), names(host.workers),
           forgetButton(host, visit),
         ])

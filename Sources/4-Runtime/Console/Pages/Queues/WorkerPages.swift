@@ -145,7 +145,8 @@ enum WorkerPages {
     form.about =
       """
       The worker finishes its \(worker.busy.of("running execution")) and receives no new ones \
-      until it is resumed.
+      until it is resumed or restarts. Before a reboot, \
+      \(HTML.link("drain its host", Link.host(worker.hostLabel) / "drain")) instead.
       """
     form.command = CLICommand("worker drain", worker.name).option("note", form["note"])
     return form.submits("Drain", done: "Draining \(worker.name).") { values in
@@ -160,8 +161,12 @@ enum WorkerPages {
     var form = Form("Resume worker \(worker.name)", [], visit, back: .workers)
     form.command = CLICommand("worker drain", worker.name).flag("undo")
     return form.submits("Resume", done: "Resumed \(worker.name).") { _ in
-      try await visit.perform(
+      let resumed: Worker = try await visit.write(
         Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))
+      guard resumed.state != .active else { return }
+      throw Failure.field(
+        "worker", .fieldInvalid,
+        "host '\(worker.hostLabel)' is in maintenance: resume it on its page")
     }
   }
 

@@ -27,13 +27,23 @@ struct ScheduleCatalog {
     try await readJobs(visit)
     let words = search.words.map { $0.lowercased() }
     guard !search.isFilter, !words.isEmpty else { return }
+    // A word also matches the schedules that can run on the host of that name.
+    var onHost: [String: Set<String>] = [:]
+    for word in search.words {
+      let request = ListSchedulesRequest(
+        pageSize: Self.pageSize,
+        filter: FilterText.all([filter, FilterText.term("host", FilterText.term("host", word))]))
+      let page: ListSchedulesResponse? = try? await visit.read(
+        Methods.ScheduleService.listSchedules, request)
+      onHost[word.lowercased()] = Set(page?.schedules.map(\.id) ?? [])
+    }
     schedules = schedules.filter { schedule in
       let job = jobs[schedule.job]
       let text = [
         schedule.path, schedule.description, schedule.inWords, schedule.zone, job?.module ?? "",
         job?.description ?? "",
       ].joined(separator: " ").lowercased()
-      return words.allSatisfy { text.contains($0) }
+      return words.allSatisfy { text.contains($0) || onHost[$0]?.contains(schedule.id) == true }
     }
   }
 

@@ -127,7 +127,7 @@ struct StepCard: Hashable, Sendable {
     }
     if isChanged(.when) { step.when = outline.when }
     if isChanged(.forEach) { step.forEach = outline.forEach }
-    if isChanged(.on) { step.on = self[.on].isEmpty ? "" : FilterText.hostSelector(self[.on]) }
+    if isChanged(.on) { step.on = self[.on].isEmpty ? "" : HostSelector.text([self[.on]]) }
     step.parallel = try values.number(path(.parallel)) ?? 0
     step.timeout = try values.duration(path(.timeout))
     step.retries = try values.number(path(.retries))

@@ -5,7 +5,8 @@ internal import Units
 struct HostCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "host", abstract: "Manage the hosts on which workers run.",
-    subcommands: [HostList.self, HostGet.self, HostForget.self], defaultSubcommand: HostList.self,
+    subcommands: [HostList.self, HostGet.self, HostDrain.self, HostResume.self, HostForget.self],
+    defaultSubcommand: HostList.self,
     aliases: ["hosts"])
 }
 
@@ -31,8 +32,8 @@ struct HostList: ListCommand {
   @Option(
     help: ArgumentHelp(
       """
-      List only hosts that match this filter expression. The fields are name, state, away_time \
-      and labels.KEY.
+      List only hosts that match this filter expression. The fields are name, state, away_time, \
+      maintenance and labels.KEY.
       """, valueName: "expression"))
   var filter = ""
 

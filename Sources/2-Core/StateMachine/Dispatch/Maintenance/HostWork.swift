@@ -1,0 +1,86 @@
+import Messages
+import Units
+
+/// Finds the work in progress that a host's drain waits for.
+extension StateMachine {
+  /// Returns the running executions that would be disturbed if the host stopped.
+  func attempts(needing host: String) -> [Int32] {
+    sessions(onHost: host).flatMap { sessions[$0].leases }.compactMap { executions.slot(of: $0) }
+  }
+
+  /// Returns the runs that have begun on the host and have a step left that can run there. O(steps).
+  func unfinishedRuns(on host: String) -> [RecordID] {
+    guard hosts.maintenance.availability(of: host) != .closed else { return [] }
+    let own = workers(onHost: host)
+    var begun = hosts.maintenance[host]?.runs ?? []
+    begun += attempts(needing: host).map { executions[$0].id }
+    for (id, flow) in flows.all where flow.source.kind == .steps && hasBegunFlow(id) {
+      let hasBegun = flow.members.contains { step in
+        guard !step.isKept, step.execution != .none else { return false }
+        let known = [step.ranOn, flow.source.options.targetHost]
+        if known.contains(where: { $0.utf8.elementsEqual(host.utf8) }) { return true }
+        // A step that runs another job does not record its host.
+        return step.isOver && step.ranOn.isEmpty
+          && demands(of: step, in: id).contains { depends($0, on: own) }
+      }
+      if hasBegun { begun.append(id) }
+    }
+    return Set(begun.map(enclosingRun)).sorted().filter { id in
+      guard let flow = flows[id], flow.source.isWholeRun, flow.source.kind == .steps else {
+        return false
+      }
+      return flow.members.contains { step in
+        !step.isOver && demands(of: step, in: id).contains { isServed($0, by: own) }
+      }
+    }
+  }
+
+  /// Returns the outermost flow of which an execution is a step. In a fleet run, that is the flow of
+  /// one host, so a drain does not wait for the other hosts.
+  private func enclosingRun(_ id: RecordID) -> RecordID {
+    guard let parent = executions.slot(of: id).flatMap({ executions[$0].options.flow?.parent }),
+      let kind = flows[parent]?.source.kind, kind == .steps || kind == .items
+    else { return id }
+    return enclosingRun(parent)
+  }
+
+  private func demands(of step: FlowMember, in id: RecordID) -> [HostDemand] {
+    parentExecution(of: id).map {
+      demands(of: $0.version, in: $0.queue, $0.placement, onlyStep: step.name)
+    } ?? []
+  }
+
+  func work(on host: String, _ visibility: Visibility) -> [Host.Work] {
+    let slots =
+      unfinishedRuns(on: host).compactMap { executions.slot(of: $0) } + attempts(needing: host)
+    return slots.map { executions[$0] }.filter { visibility.shows(job: jobs[job: $0.job].id) }
+      .sorted { $0.id < $1.id }.prefix(100).map { live in
+        let start = live.phase == .running ? live.granted : flows[live.id]?.progress.began ?? time
+        // A job's usual duration is that of its whole run.
+        let began = live.options.flow.flatMap {
+          $0.isOwnPart ? flows[$0.parent]?.progress.began : nil
+        }
+        let usual = jobs[job: live.job].counts.statistics.usualDuration
+        return Host.Work(
+          execution: live.id.text, job: jobs[job: live.job].name, startTime: start,
+          usualEndTime: usual.map { (began ?? start) + $0 },
+          obstacle: obstacle(toEnding: live.id) ?? "")
+      }
+  }
+
+  private func obstacle(toEnding id: RecordID) -> String? {
+    guard let slot = executions.slot(of: id) else { return nil }
+    guard executions[slot].phase == .waiting else {
+      return isSilent(session: executions[slot].session) ? "its worker is not responding" : nil
+    }
+    if executions[slot].blocks.contains(.approval) { return "a step is waiting for approval" }
+    let reason = flows[id] == nil ? Admission.waitReason(of: slot, in: self) : nil
+    if reason?.stopsFlows == true && reason != .notBefore
+      || flows[id]?.progress.pausedBy ?? .none != .none
+    {
+      return "a step is held back by a pause, a freeze, a window or a disabled job"
+    }
+    if isHostAway(of: id) { return "a step has no worker" }
+    return flows[id]?.members.compactMap { obstacle(toEnding: $0.execution) }.first
+  }
+}

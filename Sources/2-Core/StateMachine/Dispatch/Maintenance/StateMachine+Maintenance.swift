@@ -1,0 +1,140 @@
+import Messages
+import Units
+
+/// Begins and ends the maintenance of hosts (decision 0075).
+extension StateMachine {
+  private static let maxMaintenances = 5_000
+  /// The limit is low because a check visits every flow, and an end visits every job.
+  private static let maxMaintenancesPerEntry = 8
+  /// How long a resumed host stays silenced, so that the runs that waited for it can start.
+  private static let catchUpTime = TimeSpan.minutes(2)
+
+  private func checkKnown(host name: String) throws(Refusal) {
+    guard !name.isEmpty else { throw .required("host") }
+    try Bounds.check(text: name, "host")
+    guard knows(host: name) else { throw .notFound(.host, name: name) }
+  }
+
+  mutating func drainHost(
+    _ request: DrainHostRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let (name, old) = (request.host, hosts.maintenance[request.host])
+    try checkKnown(host: name)
+    try Bounds.check(text: request.note, "note", StateMachine.maxAlertNote)
+    let until = try checkedEnd(request.untilTime)
+    let isPermanent = try checkedPermanence(request.permanent, until: until)
+    let count = hosts.maintenance.all.count
+    guard old != nil || count < Self.maxMaintenances else { throw .quota(.host, count: count) }
+    var new = old ?? HostMaintenance(id: entry.nextID(), host: name, start: time)
+    // A new silence must not make an absence that has been reported look resolved.
+    if new.until == nil, until != nil { new.start = time }
+    if isPermanent || until != nil {
+      (new.end, new.isPermanent) = (until ?? .distantFuture, isPermanent)
+    }
+    (new.note, new.author) = (request.note.isEmpty ? new.note : request.note, command.principal)
+    // A host that does not return from its maintenance must be missed, instead of expiring.
+    if var record = hosts[name] {
+      record.listing?.isPermanent = true
+      record.listing?.expires = nil
+      hosts.put(record, named: name, &output)
+    }
+    store(new, finishing: request.holdSteps ? [] : unfinishedRuns(on: name), &output)
+    silenceChanged(job: nil, host: name, &output)
+    return answer(output) { new.message.encoded() }
+  }
+
+  mutating func resumeHost(
+    _ request: ResumeHostRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    try checkKnown(host: request.host)
+    guard endMaintenance(of: request.host, &output) else { throw .entryFull }
+    return .success([])
+  }
+
+  /// Returns false, and changes nothing, if the entry may have too few ids for the host's boot jobs.
+  @discardableResult
+  mutating func endMaintenance(of name: String, _ output: inout ApplyOutput) -> Bool {
+    guard let old = hosts.maintenance[name] else { return true }
+    let present = sessions(onHost: name)
+    let boots = jobs.order.count { jobs[version: jobs[job: $0].current].runsAtBoot }
+    guard present.isEmpty || entry.room > min(boots, Self.maxBootJobs) + Self.margin else {
+      return false
+    }
+    set(nil, ofHost: name, &output)
+    if old.until != nil, workers(onHost: name).contains(where: \.takesWork),
+      silenceEnd(host: name) == nil
+    {
+      let silence = SilenceState(
+        id: entry.nextID(), host: name, start: time, end: time + Self.catchUpTime, note: old.note,
+        creator: old.author)
+      noticeState.silences.put(silence, &output)
+    }
+    for index in present where sessions[index].silentSince == nil {
+      if let boot = try? planBoot(of: sessions[index]) { start(boot, &output) }
+    }
+    silenceChanged(job: nil, host: name, &output)
+    return true
+  }
+
+  mutating func advanceMaintenance(_ output: inout ApplyOutput) {
+    let due = hosts.maintenance.all.filter { $0.wake <= time }.sorted { $0.wake < $1.wake }
+    for one in due.prefix(Self.maxMaintenancesPerEntry) {
+      if one.end <= time {
+        endMaintenance(of: one.host, &output)
+      } else {
+        store(one, finishing: unfinishedRuns(on: one.host), &output)
+      }
+    }
+  }
+
+  private mutating func store(
+    _ maintenance: HostMaintenance, finishing runs: [RecordID], _ output: inout ApplyOutput
+  ) {
+    var new = maintenance
+    for run in Set(runs).subtracting(new.runs).sorted() { exemptFromDrain(run, &output) }
+    let pause = TimeSpan.milliseconds(min(1_000 + (time - new.start).milliseconds / 20, 15_000))
+    (new.runs, new.check) = (runs, runs.isEmpty ? .distantFuture : time + pause)
+    set(new, ofHost: new.host, &output)
+  }
+
+  private mutating func set(
+    _ maintenance: HostMaintenance?, ofHost name: String, _ output: inout ApplyOutput
+  ) {
+    let before = hosts.maintenance.availability(of: name)
+    hosts.maintenance.set(maintenance, of: name, &output)
+    let after = hosts.maintenance.availability(of: name)
+    if after != before { sessions.set(after, at: sessions(onHost: name), &output) }
+  }
+
+  /// Marks an execution and its live parts. Later parts inherit the mark.
+  private mutating func exemptFromDrain(_ id: RecordID, _ output: inout ApplyOutput) {
+    guard let slot = executions.slot(of: id), executions[slot].options.isWholeRun,
+      !executions[slot].share.outlastsDrain
+    else { return }
+    if executions[slot].phase == .waiting {
+      changeWaiting(slot, &output) { $0.options.flow?.share.outlastsDrain = true }
+    } else {
+      // A retry of this part joins another group.
+      jobs.invalidateReady(executions[slot], at: slot)
+      executions[slot].options.flow?.share.outlastsDrain = true
+      putLive(slot, &output)
+    }
+    for member in flows[id]?.members ?? [] where !member.isOver {
+      exemptFromDrain(member.execution, &output)
+    }
+  }
+
+  /// Returns the hosts that need attention: those that are away, unless they left during a maintenance
+  /// that has yet to reach its end time, and those whose maintenance seems to be forgotten.
+  func missedHosts(at now: Instant) -> [AlertReport.AbsentHost] {
+    let absent = absentHosts.filter { host in
+      hosts.maintenance[host.name].map { $0.until ?? now <= now || host.since < $0.start } ?? true
+    }
+    let names = Set(absent.map(\.name))
+    let forgotten = hosts.maintenance.all.filter {
+      $0.until == nil && !$0.isPermanent && now - $0.start >= JobStop.usualLimit
+        && !names.contains($0.host)
+    }
+    return absent + forgotten.map { .init(name: $0.host, since: $0.start, isDrained: true) }
+  }
+}

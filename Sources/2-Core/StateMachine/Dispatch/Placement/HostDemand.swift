@@ -1,0 +1,130 @@
+import Messages
+import Units
+
+/// A kind of work that a run of a job contains, and the number of hosts that it needs.
+struct HostDemand: Hashable {
+  var kind: ReadyIndex.KindName
+  /// `Int.max` stands for all matching hosts.
+  var hosts: Int
+
+  var selectors: [LabelSelector] { kind.requirements?.selectors ?? [] }
+}
+
+/// Determines on which hosts a job can run, including its steps at any depth.
+extension StateMachine {
+  private static let maxDemandJobs = 200
+
+  func demands(ofJob job: Int32, queue: Int32? = nil) -> [HostDemand] {
+    let current = jobs[job: job].current
+    return demands(of: current, in: queue ?? jobs[version: current].queue, nil)
+  }
+
+  func demands(ofSchedule index: Int) -> [HostDemand] {
+    jobs.slot(of: schedules[index].job).map {
+      demands(ofJob: $0, queue: ownQueue(ofSchedule: index))
+    } ?? []
+  }
+
+  func demands(of version: Int32, in queue: Int32, _ rule: PlacementRule?, onlyStep: String? = nil)
+    -> [HostDemand]
+  {
+    var (parts, found) = ([(version, queue, rule, 1)], [HostDemand]())
+    for visited in 0..<StateMachine.maxDemandJobs {
+      guard let (version, queue, rule, outer) = parts.popLast() else { break }
+      let steps = jobs[version: version].definition.steps
+      let target = jobs[version: version].definition.policy.flow?.value.target ?? Target()
+      let count = target.mode == .all ? .max : target.mode == .count ? Int(target.count) : outer
+      func add(_ rule: PlacementRule?, _ count: Int) {
+        found.append(HostDemand(kind: jobs.kindName(version, queue, rule), hosts: count))
+      }
+      if steps.isEmpty { add(rule, count) }
+      for step in steps where visited > 0 || onlyStep ?? step.name == step.name {
+        let on = Placement(required: steps.placed(step.name).on)
+        let stays = on.required.isEmpty
+        if !step.runsJob {
+          add(stays ? rule : PlacementRule(nil, fixedTo: on), stays ? count : 1)
+        } else if let inner = newestVersion(ofPart: step.jobName) {
+          let fleet = target.isSpread ? try? PlacementRule(jobs[version: version].placement) : nil
+          let within = stays ? rule?.requested ?? fleet : try? PlacementRule(on)
+          parts.append((inner, jobs[version: inner].queue, within, stays ? count : 1))
+        }
+      }
+    }
+    return found
+  }
+
+  /// Returns the host's workers or, if it has none, its last ones, which take no work.
+  func workers(onHost name: String) -> [SessionState] {
+    let present = sessions(onHost: name).map { sessions[$0] }
+    return !present.isEmpty
+      ? present
+      : flows.departed[name].map { last in
+        var last = last
+        last.availability = .closed
+        return last
+      }
+  }
+
+  func isServed(_ demand: HostDemand, by workers: [SessionState]) -> Bool {
+    workers.contains { mayRun(demand.kind, on: $0) }
+  }
+
+  /// Whether `own`, the workers of one host, can do the work, and too few other hosts are in service.
+  func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
+    guard isServed(demand, by: own) else { return false }
+    var names: Set = [Bytes(own[0].hostLabel.utf8)]
+    return !sessions.candidates(for: demand.kind.requirements).lazy.map { sessions[$0] }.contains {
+      $0.takesWork && mayRun(demand.kind, on: $0)
+        && names.insert(Bytes($0.hostLabel.utf8)).inserted && names.count > demand.hosts
+    }
+  }
+
+  /// Returns the maintenance that leaves a job without a host. A fleet run goes on with other hosts.
+  func maintenance(stopping job: Int32, queue: Int32) -> HostMaintenance? {
+    guard !hosts.maintenance.all.isEmpty else { return nil }
+    let stranded = demands(ofJob: job, queue: queue).filter { demand in
+      !sessions.candidates(for: demand.kind.requirements).lazy.map { sessions[$0] }.contains {
+        $0.takesWork && mayRun(demand.kind, on: $0)
+      }
+    }
+    return hosts.maintenance.all.filter { one in
+      stranded.contains { isServed($0, by: workers(onHost: one.host)) }
+    }.min { $0.end < $1.end }
+  }
+}
+
+/// Evaluates the `host` terms of a filter over jobs or schedules. Their values are written like `--on`.
+struct HostFilter {
+  private var selected: [String: (names: [String], workers: [SessionState])] = [:]
+
+  init(_ filter: Filter, in machine: StateMachine) {
+    for term in filter.terms where term.field == "host" {
+      guard let selector = try? LabelSelector(HostSelector.text([term.text]), "") else { continue }
+      let names = machine.hostNames(matching: selector)
+      selected[term.text] = (selector.namedHosts, names.flatMap(machine.workers(onHost:)))
+    }
+  }
+
+  static func check(_ filter: Filter) throws(Failure) {
+    for term in filter.terms where term.field == "host" {
+      let isEquality = term.op == .equal || term.op == .notEqual
+      let selector = HostSelector.text([term.text])
+      guard let problem = isEquality ? LabelSelector.problem(of: selector) : "use = or !=" else {
+        continue
+      }
+      throw .field(
+        "filter", .fieldInvalid, "invalid filter for the hosts '\(term.text)': \(problem)")
+    }
+  }
+
+  /// A job matches if it can run on one of the hosts, or if it names one that may not exist.
+  func value(_ demands: [HostDemand], in machine: StateMachine) -> Filter.Value {
+    let named = demands.flatMap(\.selectors).flatMap(\.namedHosts)
+    let matching = selected.filter { _, hosts in
+      named.contains(where: hosts.names.contains)
+        || demands.contains { machine.isServed($0, by: hosts.workers) }
+    }
+    let work = demands.count * selected.values.reduce(10) { $0 + 4 * $1.workers.count }
+    return .among(Array(matching.keys), work: work)
+  }
+}
