@@ -112,10 +112,10 @@ class Jobs(ConsoleTest):
         self.site.job("placed")
         self.open("/jobs/placed/run")
         self.unfold("Priority, labels and hosts")
-        self.fill({"Hosts": "db1"})
+        self.fill({"Hosts": "db1,db2"})
         self.press("Run")
         execution = self.site.get(f"/executions/{self.last_name}")
-        self.assertEqual(execution["placement"]["required"], 'host = "db1"')
+        self.assertEqual(execution["placement"]["required"], 'host = "db1" OR host = "db2"')
 
     def test_an_error_names_the_field_by_its_label(self):
         self.tolerate(400)

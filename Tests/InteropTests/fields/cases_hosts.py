@@ -31,12 +31,17 @@ method(
         "note": Shown("why"),
         "permanent": Shown(True),
         "until_time": Shown(in_days(2)),
-        "hold_steps": Tested("StateMachineTests/HostMaintenanceTests.swift:heldStepsWaitForTheirWorkspace"),
+        "hold_steps": Tested(
+            "StateMachineTests/HostMaintenanceTests.swift:heldStepsWaitForTheirWorkspace"
+        ),
     },
 )
 method("ResumeHost", drained, {"host": Acts()})
 method(
-    "PreviewDrain", lambda w: {"host": away(w)}, {"host": Acts(), "duration": Guards("-1s")}, reads=True
+    "PreviewDrain",
+    lambda w: {"host": away(w)},
+    {"host": Acts(), "duration": Guards("-1s")},
+    reads=True,
 )
 method("GetHost", lambda w: {"host": away(w)}, {"host": Acts()}, reads=True)
 method(

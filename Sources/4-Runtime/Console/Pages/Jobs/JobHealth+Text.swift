@@ -57,6 +57,7 @@ extension JobHealth {
       visit.over(module: subject).post("Enable module", Link.module(subject) / "enable")
     case "QUEUE_PAUSED":
       visit.over(queue: subject).post("Resume queue", Link.queue(subject) / "resume")
+    case "HOST_DRAINED": visit.overCluster.post("Resume host", Link.host(subject) / "resume")
     case "FROZEN": visit.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
     default: rights.post("Resume schedule", schedule / "resume")
     }

@@ -6,7 +6,7 @@ enum HostMaintenancePages {
   static func buttons(_ host: Host, _ visit: RequestContext) -> HTML {
     let (link, visit) = (Link.host(host.name), visit.overCluster)
     guard host.maintenance != nil else { return visit.button("Drain host…", link / "drain") }
-    return visit.button("Extend…", link / "drain") + visit.post("Resume host", link / "resume")
+    return visit.button("Change end…", link / "drain") + visit.post("Resume host", link / "resume")
   }
 
   static func badge(_ host: Host) -> HTML {
