@@ -48,7 +48,7 @@ struct JobDraft: Sendable {
   static func jobValues(_ form: FormValues) -> FormValues {
     var values = form
     values.fields.removeAll { !paths.contains($0.name) }
-    for name in ["placement.required", "placement.preferred"] where !form.text(name).isEmpty {
+    for name in ["placement.required", "placement.preferred"] where form.changed.contains(name) {
       let text = form.text(name)
       let selector = HostSelector.text([text])
       if selector != text { values.input.set(name, selector) }
