@@ -21,6 +21,7 @@ struct Rules {
 
   /// Tests of real processes, sockets or threads, for which virtual time does not help.
   static let maySleep: [String] = [
+    "Tests/4-Runtime/ScriptedWorker/",
     "Tests/5-Programs/ProcessTests/", "Tests/3-IO/SandboxTests/",
     "Tests/3-IO/GRPCTests/LoopbackFixture.swift",
     "Tests/4-Runtime/WorkerTests/Edge/", "Tests/4-Runtime/NodeTests/ClusterTests.swift",

@@ -65,11 +65,16 @@ def main() -> int:
     parser.add_argument("--schema", required=True, help="descriptor set of the API")
     parser.add_argument("--endpoint", required=True)
     parser.add_argument("--calls", required=True)
+    parser.add_argument(
+        "--stored-errors", type=int, required=True, help="number of calls before machine version 11"
+    )
     parser.add_argument("--most", type=int, default=500)
     parser.add_argument("--seed", type=int, default=1)
     arguments = parser.parse_args()
     with open(arguments.calls, encoding="utf-8") as file:
         calls = [json.loads(line) for line in file if line.endswith("\n")]
+    # A later error does not use up its key, so repeating that call would carry it out.
+    calls = [one for n, one in enumerate(calls) if n < arguments.stored_errors or one[4][0] == "OK"]
     calls = [one for one in calls if is_kept(one[0], one[1], one[4])]
     schema = Schema(arguments.schema)
     cluster = Cluster(schema, arguments.endpoint, patience=20)

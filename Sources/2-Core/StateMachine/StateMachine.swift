@@ -149,6 +149,7 @@ public struct StateMachine: Sendable {
       applyReleased(&reader, &output)
       output.mayHaveFired = true
     } else {
+      if reader.endsOutage { postponeDeliveries(&output) }
       advanceTime(&output)
       output.recordSize(of: .tick, since: firstChange)
     }

@@ -49,7 +49,14 @@ public struct CarillonWorker: Sendable {
   public mutating func handle<Output: Encodable & SendableMetatype>(
     _ name: String, _ body: @escaping @concurrent @Sendable (HandlerContext) async throws -> Output
   ) {
-    handlers[name] = { try JSONCoding.encode(await body($0), as: "result") }
+    handlers[name] = { context in
+      let result = try await body(context)
+      do { return try JSONCoding.encode(result, as: "result") } catch {
+        // The handler has done its work, which a retry would repeat.
+        context.noRetry()
+        throw error
+      }
+    }
   }
 
   /// Registers a closure that returns no result for jobs whose `handler` is `name`.

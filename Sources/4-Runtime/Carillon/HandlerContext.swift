@@ -21,6 +21,8 @@ public struct HandlerContext: Sendable {
   public var host: String { running.host }
   /// The attempt number, starting at 1.
   public var attempt: Int { Int(running.lease.attempt) }
+  /// Whether the job has no retry left if this attempt fails. Snoozed and lost attempts use no retry.
+  public var isLastAttempt: Bool { running.lease.isLastAttempt }
   /// The fencing token of this attempt.
   public var token: UInt64 { running.lease.token }
   /// Whether the handler should stop because of a cancellation, a timeout, the end of a drain or a
@@ -81,6 +83,17 @@ public struct HandlerContext: Sendable {
       "name": .string(name), "key": .string(key), "not_before": notBefore.map { .string("\($0)") },
       "payload": payload.map { try JSON(parsing: JSONCoding.encode($0, as: "payload of \(name)")) },
     ])
+  }
+
+  /// Enqueues an execution when the attempt completes, with the arguments of `CarillonClient.enqueue`.
+  /// Throws if the payload contains one of the job's secrets.
+  public func enqueue(
+    _ job: String, _ payload: (any Encodable)? = nil,
+    configure: (inout EnqueueRequest) -> Void = { _ in }
+  ) throws {
+    var request = EnqueueRequest(job: job, payload: try JSONCoding.encode(payload, as: "payload"))
+    configure(&request)
+    do { try running.enqueue(request) } catch { throw CarillonError(invalid: "\(error)") }
   }
 
   /// If this attempt fails, delays the next attempt by at least `delay`.

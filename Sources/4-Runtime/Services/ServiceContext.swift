@@ -76,7 +76,7 @@ struct ServiceContext {
       let command = Command(header, body: converted?.body ?? call.request)
       if let proceed { proceed(command) } else { submit(command, call, from: converted) }
     } catch {
-      call.fail(error, at: node.appliedPosition)
+      reject(call, kind, error, at: node.appliedPosition)
     }
   }
 
@@ -124,10 +124,10 @@ struct ServiceContext {
           submit(command, call, from: result.converted)
         }
       } catch {
-        call.fail(error, at: node.appliedPosition)
+        reject(call, kind, error, at: node.appliedPosition)
       }
     }
-    if !isAccepted { call.fail(ServiceContext.busy, at: node.appliedPosition) }
+    if !isAccepted { reject(call, kind, ServiceContext.busy, at: node.appliedPosition) }
   }
 
   private struct LargeRequestResult: Sendable {
@@ -215,6 +215,11 @@ struct ServiceContext {
     case .createSchedule:
       submit(command, after: check, for: call) {
         ScheduleService(context: self).finishCreation(call, withSyncWarning($0).with(warnings))
+      }
+    case .complete, .fail:
+      submit(command, after: check, for: call) { [kind = command.header.kind] in
+        guard case .failure(let failure) = $0.result else { return call.finish($0) }
+        reject(call, kind, failure, at: $0.position)
       }
     case .updateSchedule:
       submit(command, after: check, for: call) { call.finish(withSyncWarning($0).with(warnings)) }

@@ -1,6 +1,6 @@
 internal import Units
 
-/// Checks promise 2: repeating a request under its idempotency key returns the first response, and
+/// Checks promise 2: repeating a request under its idempotency key returns the first success, and
 /// a deduplication key leads to one execution.
 ///
 /// - Complexity: O(n) in the history's length.
@@ -8,7 +8,7 @@ public struct Idempotency: Sendable {
   public init() {}
 
   public func check(_ recording: Recording) -> [Violation] {
-    checkKeys(recording) + checkRefused(recording) + checkDedup(recording)
+    checkKeys(recording) + checkDedup(recording)
   }
 
   private func violation(_ text: String) -> Violation { Violation(.idempotency, text) }
@@ -22,6 +22,8 @@ public struct Idempotency: Sendable {
       guard let answer = call.answer else { continue }
       let name = Recording.Name(process: call.process, key: call.key)
       guard let known = first[name] else {
+        // A rejected request does not use up its key.
+        if case .refused = answer { continue }
         first[name] = call
         continue
       }
@@ -35,30 +37,6 @@ public struct Idempotency: Sendable {
       }
     }
     return found
-  }
-
-  /// Checks that a request that was rejected under a key stays rejected: no retry may create the
-  /// execution later.
-  private func checkRefused(_ recording: Recording) -> [Violation] {
-    var refused: [Recording.Name: Answer.Refusal] = [:]
-    var asked: [UInt64: Set<Recording.Name>] = [:]
-    for call in recording.calls {
-      guard case .enqueue(let marker, _, _) = call.operation else { continue }
-      let name = Recording.Name(process: call.process, key: call.key)
-      asked[marker, default: []].insert(name)
-      if !call.key.isEmpty, case .refused(let refusal)? = call.answer { refused[name] = refusal }
-    }
-    return recording.observations.compactMap { entry in
-      guard case .final(let final) = entry.observation, let marker = final.marker,
-        let names = asked[marker], names.allSatisfy({ refused[$0] != nil }),
-        let name = names.first, let refusal = refused[name]
-      else { return nil }
-      return violation(
-        """
-        marker \(marker) was rejected with \(refusal.rawValue) under key '\(name.key)' of \
-        process \(name.process), but exists as \(final.execution)
-        """)
-    }
   }
 
   /// Checks that if a deduplication key is taken, the response names an execution that really has

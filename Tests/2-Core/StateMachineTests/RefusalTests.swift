@@ -46,7 +46,8 @@ import Units
   /// No sentence is stored: neither of a refusal, nor of an attempt that the cluster ended, nor in an
   /// answer.
   @Test func noSentenceIsStored() throws {
-    var node = SingleNode()
+    // Later versions store no refusals.
+    var node = SingleNode(version: 10)
     #expect(node.job("a").isSuccess)
     let refused = node.send(.enqueue, EnqueueRequest(job: "none"), key: "1")
     #expect(refused.reason == .notFound)

@@ -64,6 +64,37 @@ import Units
     try await cluster.stop()
   }
 
+  @Test("a completion that is rejected at any stage is not retried")
+  func rejectedCompletions() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await ServicesTests.job(cluster)
+    let (stream, _) = try await WorkStreamTests.open(cluster, 0)
+    try await stream.send(WorkStreamTests.credit(4))
+    let reports = [
+      Complete(contentType: "\0"), Complete(result: Bytes("{".utf8)),
+      Complete(enqueues: [EnqueueRequest(job: "missing")]),
+    ]
+    for (sequence, var report) in zip([10, 20, 30] as [UInt64], reports) {
+      let execution = try await WorkStreamTests.enqueue(cluster)
+      let lease = try await stream.next("the lease") { bytes -> Lease? in
+        guard case .lease(let lease)? = try? WorkResponse(decoding: bytes).message else {
+          return nil
+        }
+        return lease.execution == execution ? lease : nil
+      }
+      (report.execution, report.token) = (lease.execution, lease.token)
+      try await stream.send(WorkRequest(sequence: sequence, message: .complete(report)))
+      let rejection = try await ReportTests.result(stream, sequence).error
+      let fail = Fail(execution: lease.execution, token: lease.token, error: "rejected")
+      try await stream.send(WorkRequest(sequence: sequence + 1, message: .fail(fail)))
+      #expect(try await ReportTests.result(stream, sequence + 1).error == nil)
+      let ended: Execution = try await cluster.ask(
+        0, Methods.ExecutionService.getExecution, GetExecutionRequest(execution: execution))
+      #expect(ended.endReason == "REPORT_REJECTED" && ended.error == rejection?.message)
+    }
+    try await cluster.stop()
+  }
+
   @Test("log lines without a length are stored, and other bytes are rejected")
   func lines() async throws {
     let cluster = try await ServiceCluster.start(1)

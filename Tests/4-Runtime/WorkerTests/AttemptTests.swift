@@ -1,3 +1,4 @@
+import Messages
 import Sandbox
 import Testing
 import Units
@@ -160,6 +161,7 @@ import Units
     worker.end(5, droppedResult: 9)
     worker.acceptLogs()
     #expect(worker.endReports.first?.failure?.reason == "RESULT_TOO_LARGE")
+    #expect(worker.endReports.first?.failure?.retryRequest == .final)
     #expect(worker.endReports.first?.result.isEmpty == true)
   }
 
@@ -264,7 +266,7 @@ import Units
         code: 9, reason: "EVENT_UNDECLARED", message: "events[1].name: nobody declared it",
         field: "events[1].name"))
     let failure = worker.endReports.first?.failure
-    #expect(failure?.reason == "EVENT_UNDECLARED")
+    #expect(failure?.reason == "EVENT_UNDECLARED" && failure?.retryRequest == .final)
     #expect(failure?.error == "line 3 on descriptor 4: name: nobody declared it")
     #expect(worker.endReports.first?.events.isEmpty == true)
   }
@@ -289,11 +291,27 @@ import Units
     #expect(worker.state.changes.isEmpty)
   }
 
+  @Test func lastAttemptIgnoresAttemptsThatUsedNoRetry() {
+    let leases = (3...5).map { Lease(attempt: $0, maxAttempts: 3, uncountedAttempts: 2) }
+    #expect(leases.map(\.isLastAttempt) == [false, false, true])
+  }
+
   @Test func failureWhoseResultIsRefusedStaysFinal() {
     let failure = EndReport.Failure(outcome: .failed, error: "no", retryRequest: .final)
     let report = EndReport(execution: "e", token: 5, failure: failure, result: Bytes("1".utf8))
     let refusal = WorkerInput.Refusal(code: 12, reason: "", message: "", field: "fail.result")
     #expect(report.reduced(after: refusal) == EndReport(execution: "e", token: 5, failure: failure))
+  }
+
+  @Test(arguments: [RetryRequest.final, .retryAfter(.seconds(5)), .snooze(.seconds(5))])
+  func failureWhoseOutputsAreRefusedKeepsEverythingElse(request: RetryRequest) {
+    let failure = EndReport.Failure(outcome: .failed, error: "no", retryRequest: request)
+    let plain = EndReport(execution: "e", token: 5, failure: failure, result: Bytes("1".utf8))
+    var report = plain
+    report.outputs = [Label("a", "b")]
+    let refusal = WorkerInput.Refusal(
+      code: 3, reason: "", message: "", field: "fail.report.outputs")
+    #expect(report.reduced(after: refusal) == plain)
   }
 
   /// The request for a later retry was invalid. The error must say so, since the next attempt comes

@@ -76,8 +76,11 @@ struct BatchQueue: Sendable {
 
   /// Stamps the first batch and returns its bytes. The batch stays in the queue until Raft has
   /// accepted it.
-  mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool) -> Bytes {
-    batches[0].commands.stamp(time: time, seed: seed, takesSmallStep: takesSmallStep)
+  mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool, endsOutage: Bool)
+    -> Bytes
+  {
+    batches[0].commands.stamp(
+      time: time, seed: seed, takesSmallStep: takesSmallStep, endsOutage: endsOutage)
     return batches[0].commands.bytes
   }
 

@@ -107,7 +107,8 @@ extension Replica {
       let stamp = stampTime()
       let payload = proposals[lane].stampFirst(
         time: stamp, seed: generator.next(),
-        takesSmallStep: machine.mayTakeSmallStep && spreadsBursts)
+        takesSmallStep: machine.mayTakeSmallStep && spreadsBursts,
+        endsOutage: leadership.followsOutage && machine.mayEndOutage)
       proposals.offered = lane
       let before = proposals.proposed.count
       log.offered = (raft.last.index.next(), payload)
@@ -116,6 +117,7 @@ extension Replica {
       // Raft rejects proposals during a leadership transfer, and while too much is uncommitted.
       guard proposals.proposed.count > before else { return }
       proposals.lastStamp = stamp
+      if leadership.reading != nil { leadership.followsOutage = false }
       if hasDefinitions { pacing.definitionsProposed(at: now) }
     }
   }

@@ -20,6 +20,8 @@ struct Leadership: Sendable {
   var clock = LeaderClock()
   /// The cluster's time at the last turn, and when it was taken.
   var reading: Reading?
+  /// Whether no entry has had the current time since the election, or since a long stall.
+  var followsOutage = true
   var handedOverAt: Monotonic?
   /// When to look for a voter with more free disk space.
   var spaceHandoverAt = Monotonic.zero

@@ -13,7 +13,10 @@ extension Replica {
     let ttl = machine.settings.ttl
     // Workers give up their streams after a third of the TTL. They get time to reconnect, as they would
     // after an election.
-    if isLeader, duration * 3 >= ttl { leadership.sessions.expiryResumesAt = now + ttl }
+    if isLeader, duration * 3 >= ttl {
+      leadership.sessions.expiryResumesAt = now + ttl
+      leadership.followsOutage = true
+    }
     leadership.clock.stalled(for: duration, tolerance: limits.clockTolerance)
     raftStep(.stalled(duration))
     progress.overloadedUntil = now + limits.progressTimeout

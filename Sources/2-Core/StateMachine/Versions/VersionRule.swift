@@ -319,6 +319,12 @@ public struct VersionRule: Sendable {
   public static let syncing = VersionRule(since: .v11)
   /// A step with `for_each` finds its list in the payload of the event that started the run.
   public static let listsInEvents = VersionRule(since: .v11)
+  /// A rejected report never repeats its handler, and a lease that is dropped again counts as lost.
+  public static let rejectedReports = VersionRule(since: .v11)
+  /// A refused command does not use up its idempotency key.
+  public static let refusalsAreNotStored = VersionRule(since: .v11)
+  /// Readers get time to extend their deliveries after an outage.
+  public static let deliveriesOutlastOutages = VersionRule(since: .v11)
   /// The leader's watchdog reports missing successes and forgotten stops, and a stop can be permanent.
   public static let watchdog = VersionRule(since: .v11)
   /// An attempt records its host even if the worker reports no boot and the job has no placement.

@@ -87,6 +87,8 @@ final class RESTAPI: Sendable {
       return switch call.route.transfer {
       case .events: try await events(request, call, body: body)
       case .download: try await download(encode(call, request.head), call)
+      case _ where call.route.method.role == .worker:
+        try await unary(encode(report: body, call, request.head), request.head, call)
       default:
         try await unary(encode(call, request.head, body: body), request.head, call, body: body)
       }

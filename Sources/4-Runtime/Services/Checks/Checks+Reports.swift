@@ -5,6 +5,7 @@ internal import Units
 /// Validates the reports that workers send, over a stream or in unary calls.
 extension Checks {
   static func complete(_ report: Complete, at path: String) throws(Failure) {
+    if !report.unreadable.isEmpty { throw .field(path, .fieldInvalid, report.unreadable) }
     try json(report.result, report.contentType, at: "\(path).result")
     for (index, event) in report.events.enumerated() {
       try json(event.payload, event.contentType, at: "\(path).events[\(index)].payload")
@@ -23,6 +24,7 @@ extension Checks {
   }
 
   static func fail(_ report: Fail) throws(Failure) {
+    if !report.unreadable.isEmpty { throw .field("fail", .fieldInvalid, report.unreadable) }
     try json(report.result, report.contentType, at: "fail.result")
     for (index, event) in report.events.enumerated() {
       try json(event.payload, event.contentType, at: "fail.events[\(index)].payload")

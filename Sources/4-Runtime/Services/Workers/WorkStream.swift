@@ -64,13 +64,13 @@ final class WorkStream {
           .failedPrecondition, .sessionExpired,
           "send Hello and wait for Welcome before sending any other message")
       }
-      if let refusal { return answer(refusal, request.sequence) }
+      if let refusal { return reject(bytes, refusal, request.sequence, session) }
       if !message.hasResult { try context.checkOwner(of: session, call) }
       do throws(Failure) {
         if message.hasResult { try call.countReport(bytes: bytes.count, now: node.turn.now) }
         try handle(message, request, session)
       } catch {
-        answer(error, request.sequence)
+        reject(bytes, error, request.sequence, session)
       }
     } catch {
       finish(error)
@@ -86,11 +86,11 @@ final class WorkStream {
       try TextBound.check(bytes, of: Methods.WorkerService.work)
       return try WorkRequest(decoding: bytes)
     } catch {
-      guard session != nil, !isAnsweringHello, let sequence = WorkRequest.sequence(ofReport: bytes)
+      guard let session, !isAnsweringHello, let sequence = WorkRequest.sequence(ofReport: bytes)
       else {
         throw error
       }
-      answer(error, sequence)
+      reject(bytes, error, sequence, session)
       return nil
     }
   }
@@ -171,33 +171,49 @@ final class WorkStream {
     _ kind: CommandKind, _ body: Bytes, _ sequence: UInt64, _ session: RecordID,
     creates: Bool = false, after check: ServiceContext.StateCheck? = nil
   ) {
-    unanswered += 1
-    if unanswered >= WorkStream.unansweredLimit { call.pause() }
+    expectResult()
     let header = context.header(kind, of: call, session: session)
     context.submit(Command(header, body: body), after: check, for: nil) { [self] answer in
-      unanswered -= 1
-      // Messages that were held back arrive immediately, and may reach the limit again.
-      if unanswered == WorkStream.unansweredLimit - 1 { call.resume() }
-      var result = WorkResponse.Result(sequence: sequence)
-      if case .failure(let failure) = answer.result {
-        // Another leader may have accepted the message, so it is not rejected. The worker resends
-        // it to that leader.
-        if failure.code == .unavailable { return finish(failure) }
-        result.error = ItemError(failure)
+      let index = answer.position.index.rawValue
+      switch answer.result {
+      case .success(let bytes):
+        let created = creates ? (try? CompleteExecutionResponse(decoding: bytes))?.created : nil
+        add(WorkResponse.Result(sequence: sequence, created: created ?? [], index: index))
+      case .failure(let failure):
+        context.record(failure, of: body, context.header(kind, of: call, session: session)) {
+          // Another leader may have accepted the message, so the worker resends it to that leader.
+          if $0.code == .unavailable { return self.finish($0) }
+          self.add(WorkResponse.Result(sequence: sequence, error: ItemError($0), index: index))
+        }
       }
-      if creates, case .success(let bytes) = answer.result {
-        result.created = (try? CompleteExecutionResponse(decoding: bytes))?.created ?? []
-      }
-      result.index = answer.position.index.rawValue
-      results.append(result)
-      flushLater()
     }
   }
 
   /// Responds to a message that was rejected before it became a command.
-  private func answer(_ refusal: Failure, _ sequence: UInt64) {
-    results.append(WorkResponse.Result(sequence: sequence, error: ItemError(refusal)))
+  private func reject(_ bytes: Bytes, _ refusal: Failure, _ sequence: UInt64, _ session: RecordID) {
+    expectResult()
+    // `complete` is field 3 of the message, and `fail` is field 4.
+    let isFail = WireView(bytes).last(4) != nil
+    let header = context.header(isFail ? .fail : .complete, of: call, session: session)
+    context.record(refusal, of: bytes, field: isFail ? 4 : 3, header) { [self] failure in
+      // Resuming the stream now would deliver a message within the delivery of this one.
+      node.turn.atEnd {
+        self.add(WorkResponse.Result(sequence: sequence, error: ItemError(failure)))
+      }
+    }
+  }
+
+  private func expectResult() {
+    unanswered += 1
+    if unanswered >= WorkStream.unansweredLimit { call.pause() }
+  }
+
+  private func add(_ result: consuming WorkResponse.Result) {
+    results.append(result)
     flushLater()
+    unanswered -= 1
+    // Messages that were held back arrive immediately, and may reach the limit again.
+    if unanswered == WorkStream.unansweredLimit - 1 { call.resume() }
   }
 
   // MARK: Hello

@@ -187,6 +187,8 @@ struct HandlerPlan: Sendable {
     set("CARILLON_TOKEN", String(lease.token))
     set("CARILLON_ATTEMPT", String(lease.attempt))
     set("CARILLON_MAX_ATTEMPTS", String(lease.maxAttempts))
+    set("CARILLON_IS_LAST_ATTEMPT", lease.isLastAttempt ? "1" : "0")
+    set("CARILLON_MAX_RESULT_BYTES", String(lease.resultLimit))
     set("CARILLON_JOB", lease.job)
     set("CARILLON_MODULE", lease.module)
     set("CARILLON_HANDLER", lease.handler)
@@ -240,6 +242,7 @@ struct HandlerPlan: Sendable {
   private var limits: HandlerLimits {
     var limits = HandlerLimits()
     limits.output = grant.logLimit
+    limits.result = ByteCount(lease.resultLimit)
     // No output is consumed while the cluster is unreachable, and the handler blocks once it has
     // written this much.
     limits.unconsumedOutput = grant.withoutContact > .zero ? .mebibytes(4) : .kibibytes(64)

@@ -44,8 +44,8 @@ extension EndReport {
     guard let failure else {
       return .complete(
         Complete(
-          execution: execution, token: token, result: result, events: drafts, report: report,
-          exitCode: exitCode))
+          execution: execution, token: token, result: result, events: drafts, enqueues: followUps,
+          report: report, exitCode: exitCode))
     }
     var fail = Fail(
       execution: execution, token: token, error: failure.error.withoutNUL,

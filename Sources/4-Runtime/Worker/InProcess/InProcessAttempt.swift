@@ -16,6 +16,7 @@ package final class InProcessAttempt: Sendable {
     var log: Bytes = []
     var droppedLogBytes: UInt64 = 0
     var events: Bytes = []
+    var followUps: [EnqueueRequest] = []
     /// Only the latest value of each of these three is kept.
     var progress: Bytes = []
     var retryRequest: Bytes = []
@@ -29,6 +30,7 @@ package final class InProcessAttempt: Sendable {
     var logBytes: UInt64 = 0
     var consumedLogBytes: UInt64 = 0
     var eventBytes: UInt64 = 0
+    var followUpBytes = 0
     var isCancelled = false
     var isClosed = false
   }
@@ -97,6 +99,26 @@ package final class InProcessAttempt: Sendable {
       }
       write { written, _ in written.events += line }
     }
+  }
+
+  package func enqueue(_ request: EnqueueRequest) throws {
+    // A masked payload would be wrong without anybody noticing, and the real one must not be stored.
+    let known = Masker(secrets: Array(secrets.values), usesDefaults: false, rules: []).secrets
+    func isClean(_ one: EnqueueRequest) -> Bool {
+      known.mask(json: one.payload) == one.payload && one.children.allSatisfy(isClean)
+    }
+    guard isClean(request) else {
+      throw HandlerLine.Problem(
+        "a follow-up's payload must not contain a secret: give the secret to job '\(request.job)'")
+    }
+    let size = request.encoded().count
+    try state.withLock {
+      guard $0.followUpBytes + size <= 4 << 20 else {
+        throw HandlerLine.Problem("the attempt's follow-ups exceed the limit of 4 MiB")
+      }
+      $0.followUpBytes += size
+    }
+    write { written, _ in written.followUps.append(request) }
   }
 
   /// Runs the handler, and returns whether the attempt was still open when the handler finished.

@@ -140,6 +140,7 @@ final class TaskSupervisor {
             attempt: token, stream: stream, offset: 0, at: HostFiles.wallClock(), bytes: bytes)))
     }
     if let masker = written.masker { onInput?(.masking(token: token, masker)) }
+    if !written.followUps.isEmpty { onInput?(.followUps(token: token, written.followUps)) }
     report(written.log, on: .output)
     report(written.events + written.progress + written.retryRequest + written.error, on: .events)
     if written.droppedLogBytes > 0 {
@@ -160,7 +161,7 @@ final class TaskSupervisor {
           "the handler did not return after it was cancelled, and may still be running"))
     }
     let result = written.result ?? []
-    let excess = max(0, result.count - Int(HandlerLimits().result.rawValue))
+    let excess = max(0, result.count - Int(clamping: attempt.lease.resultLimit))
     if excess == 0 { report(result, on: .result) }
     let exit = HandlerExit(
       attempt: token, reason: one.reason, exitCode: written.error.isEmpty ? 0 : 1, signal: 0,

@@ -111,6 +111,8 @@ extension WorkerState.Attempt {
         return fail(.failed, withProblem(unfinished), "HANDLER_OUTPUT")
       }
       guard let problem = handlerReport.problem else { return nil }
+      // The handler has done its work, which a retry would repeat.
+      if handlerReport.retryRequest?.snoozes != true { failure.retryRequest = .final }
       return fail(
         .failed, problem, ended.droppedResult > 0 ? "RESULT_TOO_LARGE" : "HANDLER_OUTPUT")
     case .timedOut: return fail(.timeout, "timed out after \(grant.timeout)\(location)", "")

@@ -5,17 +5,20 @@ extension EndReport {
   /// more can be omitted.
   func reduced(after refusal: WorkerInput.Refusal) -> EndReport? {
     var next = EndReport(execution: execution, token: token, usage: usage)
-    if !refusal.field.hasSuffix(".outputs") { next.outputs = outputs }
+    if !refusal.field.contains("report.outputs") { next.outputs = outputs }
     guard let failure else {
       // The attempt completed, but fails because it reported something invalid, such as an
-      // oversized result or an undeclared event.
-      next.failure = Failure(outcome: .failed, error: describe(refusal), reason: refusal.reason)
+      // oversized result or an undeclared event. A retry would repeat finished work.
+      next.failure = Failure(
+        outcome: .failed, error: describe(refusal), reason: refusal.reason, retryRequest: .final)
       return next
     }
-    if !result.isEmpty, refusal.field == "fail.result" {
-      next.failure = failure
+    next.failure = failure
+    if next.outputs.count < outputs.count {
+      next.result = result
       return next
     }
+    if !result.isEmpty, refusal.field == "fail.result" { return next }
     if case .hold(let hold) = failure.retryRequest {
       // At least delay this execution, so that it spares the resource that the handler wanted to
       // protect.
@@ -25,12 +28,13 @@ extension EndReport {
       next.failure?.error += "; the hold applies only to this execution: \(refusal.message)"
       return next
     }
-    next.failure = failure
-    next.failure?.retryRequest = nil
+    let kept: RetryRequest? = failure.retryRequest == .final ? .final : nil
+    next.failure?.retryRequest = kept
     if next != self { return next }
     (next.usage, next.outputs) = (AttemptUsage(), [])
     next.failure = Failure(
-      outcome: .failed, error: "the cluster rejected the worker's report for this attempt")
+      outcome: .failed, error: "the cluster rejected the worker's report for this attempt",
+      retryRequest: kept)
     return next == self ? nil : next
   }
 

@@ -98,6 +98,7 @@ struct EndReport: Hashable, Sendable {
   /// The exit code of a completed attempt: 0 or one of the job's success exit codes.
   var exitCode: Int32 = 0
   var outputs: [Label] = []
+  var followUps: [EnqueueRequest] = []
 
   struct Failure: Hashable, Sendable {
     var outcome: Outcome

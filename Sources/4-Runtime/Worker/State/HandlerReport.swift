@@ -11,6 +11,7 @@ struct HandlerReport: Sendable {
   /// The result, which is empty until `close` has validated and masked it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
+  var followUps: [EnqueueRequest] = []
   private(set) var outputs: [Label] = []
   private(set) var retryRequest: RetryRequest?
   /// The error message that the handler reported itself.

@@ -1,4 +1,5 @@
 import Masking
+import Messages
 import Sandbox
 import Units
 
@@ -35,6 +36,8 @@ enum WorkerInput: Hashable, Sendable {
   case warning(token: UInt64, String)
   /// The masker for the output of an attempt that is about to start.
   case masking(token: UInt64, Masker)
+  /// Executions to enqueue if the attempt completes.
+  case followUps(token: UInt64, [EnqueueRequest])
   /// The isolation of an attempt that is about to start.
   case surroundings(token: UInt64, HostHint.Surroundings)
   /// The attempt cannot start with the values of its parameters, and must not be retried.

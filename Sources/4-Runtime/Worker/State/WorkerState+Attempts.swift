@@ -265,6 +265,7 @@ extension WorkerState {
     }
     // Events of a failed attempt are not published, because its next attempt emits them again.
     if failure == nil { endReport.events = attempt.handlerReport.events }
+    if failure == nil { endReport.followUps = attempt.handlerReport.followUps }
     if let ended {
       endReport.outputs = attempt.handlerReport.outputs
       if failure == nil { endReport.exitCode = ended.exitCode }

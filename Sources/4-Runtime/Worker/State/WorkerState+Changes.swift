@@ -61,7 +61,9 @@ extension WorkerState {
     if case .log(let part) = changes[index].change, !refusal.isOver {
       return handleRefusedLog(part, at: index, refusal, now, &actions)
     }
-    guard refusal.isTransient else { return refuse(changes[index], refusal, &actions) }
+    // A queue may stay full for longer than a drain can wait.
+    let givesUp = isDrainOver && refusal.reason == "QUEUE_FULL"
+    guard refusal.isTransient, !givesUp else { return refuse(changes[index], refusal, &actions) }
     changes[index].isSent = false
     changes[index].retryTime = now + (refusal.retryAfter ?? settings.retryDelay)
   }
@@ -74,7 +76,10 @@ extension WorkerState {
     func note(_ what: String) -> WorkerAction {
       .noteAttempt(pending.change.token, "\(what): \(refusal.message)")
     }
-    if refusal.isOver {
+    // The reason may refer to a follow-up. If it does not, the next report is rejected too.
+    let hasFollowUps =
+      if case .end(let end) = pending.change { !end.followUps.isEmpty } else { false }
+    if refusal.isOver, !hasFollowUps {
       if case .end(let endReport) = pending.change {
         actions.append(note("the outcome of \(endReport.execution) was reported too late"))
       }

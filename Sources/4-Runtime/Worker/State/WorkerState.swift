@@ -217,6 +217,8 @@ struct WorkerState: Sendable {
       }
     case .masking(let token, let masker):
       if let index = attemptIndex(of: token) { attempts[index].mask(with: masker) }
+    case .followUps(let token, let added):
+      if let index = attemptIndex(of: token) { attempts[index].handlerReport.followUps += added }
     case .surroundings(let token, let surroundings):
       if let index = attemptIndex(of: token) { attempts[index].surroundings = surroundings }
     case .invalidParameters(let token, let message):

@@ -39,6 +39,7 @@ enum ExecutionText {
     if !execution.stopError.isEmpty { return "the launcher cannot stop the command" }
     if execution.workerLostTime != nil { return "the worker stopped responding" }
     if execution.cancelling { return "being cancelled" }
+    if !execution.reportError.isEmpty { return "report not accepted: \(execution.reportError)" }
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"
     }
@@ -151,6 +152,9 @@ struct ExecutionGet: ClusterCommand {
         lines.append("result   \(JSONLine.payload(found.result))")
       }
       if !found.stopError.isEmpty { lines.append("stop     \(LogText.printable(found.stopError))") }
+      if !found.reportError.isEmpty {
+        lines.append("report   \(LogText.printable(found.reportError))")
+      }
       if !found.cancelReason.isEmpty { lines.append("cancel   \(found.cancelReason)") }
       if let first = found.attempts.first, first.number > 1 {
         lines.append("attempts before \(first.number) are not shown")

@@ -6,6 +6,7 @@ extension Execution {
   var failureText: String {
     let reason =
       switch endReason {
+      case "REPORT_REJECTED": "the cluster rejected the handler's report"
       case "POISONED": "too many attempts in a row were lost or ran out of memory"
       case "ATTEMPT_LOST": "the attempt was lost, and the job does not retry lost attempts"
       case _ where error.isEmpty && (state == .failed || state == .timeout):

@@ -1,6 +1,6 @@
 public import Units
 
-/// A request as the log sees it: all calls under one idempotency key are one request.
+/// A request as the log sees it: the calls under one idempotency key, up to a rejection.
 public struct LoggedRequest: Hashable, Sendable {
   public var process: UInt32
   public var operation: ClientOperation
@@ -26,6 +26,7 @@ extension Recording {
   public var requests: [LoggedRequest] {
     var requests: [LoggedRequest] = []
     var keyed: [Name: Int] = [:]
+    var rejections: [Name: Answer] = [:]
     // For each request, whether all its calls so far were rejected.
     var isVoid: [Bool] = []
     for call in calls {
@@ -43,6 +44,11 @@ extension Recording {
         continue
       }
       let name = Name(process: call.process, key: call.key)
+      if let index = keyed[name], case .refused? = requests[index].answer {
+        (rejections[name], keyed[name]) = (requests[index].answer, nil)
+      }
+      // Before machine version 11, the same rejection may be a stored one, which proves nothing.
+      if answer != nil, answer == rejections[name] { continue }
       guard let index = keyed[name] else {
         keyed[name] = requests.count
         requests.append(request)

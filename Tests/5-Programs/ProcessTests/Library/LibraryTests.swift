@@ -74,6 +74,7 @@ extension ProcessTests {
         worker.handle("payload") { try $0.payload(as: [String].self) }
         worker.handle("event") { try $0.emit("no name") }
         worker.handle("secret") { try $0.secret("other") }
+        worker.handle("follow-up") { try $0.enqueue("absent", 1) }
         worker.handle("final") { context in
           context.noRetry()
           throw Broken()
@@ -83,7 +84,7 @@ extension ProcessTests {
             "throws": "Broken()", "no-json": "cannot encode the result as JSON",
             "large": "exceeds the size limit",
             "payload": "cannot decode the payload as Array<String>", "event": "invalid event name",
-            "secret": "no secret",
+            "secret": "no secret", "follow-up": "'absent'",
           ] {
             let ended = try await client.finish(name)
             #expect(

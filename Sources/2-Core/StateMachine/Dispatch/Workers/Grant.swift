@@ -40,6 +40,9 @@ public struct Grant: Hashable, Sendable {
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
   var collectsOutputs = false
+  /// The values of `Lease.uncountedAttempts` and `Lease.maxResultBytes`.
+  var uncounted: UInt16 = 0
+  var resultLimit: UInt32 = 0
   /// The job's configuration, as JSON.
   public var config: Bytes
   /// The encoded `carillon.v1.Job`, or empty if the job has no settings for its process.

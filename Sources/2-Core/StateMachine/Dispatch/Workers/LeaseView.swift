@@ -35,6 +35,8 @@ extension Rendering {
     lease.handler = grant.handler
     lease.attempt = UInt32(clamping: grant.attempt)
     lease.maxAttempts = UInt32(clamping: grant.attempts)
+    if grant.uncounted > 0 { lease.uncountedAttempts = UInt32(grant.uncounted) }
+    if grant.resultLimit > 0 { lease.maxResultBytes = UInt64(grant.resultLimit) }
     lease.timeout = grant.timeout
     lease.bundle = grant.bundle == .zero ? "" : grant.bundle.description
     lease.module = grant.module

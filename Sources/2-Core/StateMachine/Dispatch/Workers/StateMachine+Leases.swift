@@ -118,6 +118,12 @@ extension StateMachine {
     }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact
+    if grant.attempt > 1 {
+      grant.uncounted = UInt16(clamping: grant.attempt - 1 - Int(executions[slot].used))
+    }
+    if settings.resultLimit != 1 << 20 {
+      grant.resultLimit = UInt32(clamping: settings.resultLimit)
+    }
     if settings.logLimit != StateMachine.defaultLogLimit { grant.logLimit = settings.logLimit }
     if !executions[slot].options.isEmpty || jobs[version: version].definition.policy.attempts != nil
     {
@@ -140,9 +146,7 @@ extension StateMachine {
     return job
   }
 
-  /// Takes back grants that their sessions never received. A worker that has forgotten a lease
-  /// looks the same to the leader, so a grant still counts as an attempt if it has a log or if its
-  /// job must not start twice.
+  /// Takes back grants that their sessions never received, or have dropped.
   mutating func returnLeases(
     _ command: ReturnCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -151,21 +155,30 @@ extension StateMachine {
       guard let slot = executions.slot(of: lease.execution), executions[slot].phase == .running,
         executions[slot].token == lease.token
       else { continue }
-      output.leaderEffects.append(
-        .leaseEnded(
-          session: executions[slot].session, execution: lease.execution, token: lease.token))
-      if executions[slot].cancelling != nil {
-        endCancelled(slot, record(of: slot, .cancelled), &output)
-      } else if version.follows(.loggedAttemptsCount), executions[slot].logged > 0 {
-        // The log proves that the attempt ran. If its number were reused, the next attempt would
-        // overwrite that log.
-        endLost(slot, record(of: slot, .lost), waits: false, &output)
-      } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {
-        executions[slot].attempt -= 1
-        returnToQueue(slot, notBefore: time, hasStarted: false, &output)
-      }
+      takeBack(slot, &output)
     }
     return .success([])
+  }
+
+  /// Ends a lease without a report. The leader cannot tell whether the worker has run the handler, so
+  /// the grant counts as an attempt if it has a log or a rejected report, if its job must not start
+  /// twice, or if an earlier grant was taken back too.
+  mutating func takeBack(_ slot: Int32, _ output: inout ApplyOutput) {
+    let before = executions[slot]
+    output.leaderEffects.append(
+      .leaseEnded(session: before.session, execution: before.id, token: before.token))
+    let countsDrops = version.follows(.rejectedReports)
+    let lost = record(of: slot, .lost, fault: countsDrops ? .leaseDropped : nil)
+    if before.cancelling != nil {
+      endCancelled(slot, record(of: slot, .cancelled), &output)
+    } else if version.follows(.loggedAttemptsCount), before.logged > 0 || before.wasDropped {
+      // If the attempt's number were reused, the next attempt would overwrite its log.
+      endLost(slot, lost, waits: false, &output)
+    } else if !failIfNotRepeatable(slot, lost, &output) {
+      executions[slot].attempt -= 1
+      executions[slot].wasDropped = countsDrops
+      returnToQueue(slot, notBefore: time, hasStarted: false, &output)
+    }
   }
 
   /// Asks workers to end attempts that exceeded their timeout.

@@ -113,6 +113,11 @@ extension StateMachine {
       endCancelled(slot, attempt, &output)
       return result(of: report.execution)
     }
+    if failIfRejected(slot, attempt, &output) { return result(of: report.execution) }
+    // Workers of release 0.4.0 omit `final` after a rejection, and for a result above their own limit.
+    let isFinal =
+      report.isFinal || executions[slot].rejection?.kind == .finalFailure
+      || version.follows(.rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
     switch report.outcome {
     case .interrupted: endInterrupted(slot, attempt, &output)
     case .snoozed where executions[slot].snoozes < 1_000:
@@ -127,8 +132,8 @@ extension StateMachine {
       endLost(slot, attempt, waits: true, isShared: isShared, &output)
     case .none, .completed, .failed, .timeout, .cancelled, .snoozed:
       endAttempt(
-        slot, attempt, retryAfter: report.retryAfter, isFinal: report.isFinal,
-        reason: report.isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
+        slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal,
+        reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
     }
     return result(of: report.execution)
   }

@@ -9,7 +9,7 @@ public import Units
 ///        | [trace: u8 length, bytes] | [origin: u8 length, bytes] | body: u32 length, bytes
 ///        | [number of audit bytes at the end of the body u16]
 /// ```
-/// Little-endian. Flags of the entry: 1 small step.
+/// Little-endian. Flags of the entry: 1 small step, 2 first entry after an outage.
 /// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl, 32 checked record,
 /// 64 audit values.
 public struct CommandBatch: Sendable {
@@ -81,9 +81,11 @@ public struct CommandBatch: Sendable {
   /// Writes the leader's time and seed. The batch is then ready to be proposed.
   ///
   /// - Parameter takesSmallStep: May be true only if `StateMachine.mayTakeSmallStep` is, because
-  ///   older builds cannot read such an entry.
-  public mutating func stamp(time: Instant, seed: UInt64, takesSmallStep: Bool = false) {
-    bytes[1] = takesSmallStep ? 1 : 0
+  ///   older builds cannot read such an entry. Likewise, `endsOutage` needs `mayEndOutage`.
+  public mutating func stamp(
+    time: Instant, seed: UInt64, takesSmallStep: Bool = false, endsOutage: Bool = false
+  ) {
+    bytes[1] = (takesSmallStep ? 1 : 0) | (endsOutage ? 2 : 0)
     replace(at: 2, with: UInt64(bitPattern: time.microseconds))
     replace(at: 10, with: seed)
     let number = UInt32(count)
@@ -112,6 +114,7 @@ public struct CommandBatchReader: Sendable {
   public let count: Int
   /// Whether the leader has requested that this entry create fewer executions of a large batch.
   public let takesSmallStep: Bool
+  let endsOutage: Bool
   private var reader: ByteReader
   private let batch: Bytes
   private var left: Int
@@ -143,13 +146,14 @@ public struct CommandBatchReader: Sendable {
   public init?(_ bytes: Bytes) {
     var reader = ByteReader(bytes)
     guard reader.littleEndian(UInt8.self) == 1, let flags = reader.littleEndian(UInt8.self),
-      flags <= 1,
+      flags <= 3,
       let time = reader.littleEndian(Int64.self), let seed = reader.littleEndian(UInt64.self),
       let count = reader.littleEndian(UInt32.self)
     else { return nil }
     self.time = Instant(microseconds: time)
     self.seed = seed
-    self.takesSmallStep = flags == 1
+    self.takesSmallStep = flags & 1 != 0
+    self.endsOutage = flags & 2 != 0
     self.count = Int(count)
     self.left = Int(count)
     self.reader = reader

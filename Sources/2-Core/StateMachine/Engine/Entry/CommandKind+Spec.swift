@@ -170,7 +170,7 @@ extension CommandKind {
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
     case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
-      .tick, .recordVerdicts,
+      .tick, .recordVerdicts, .recordRejection,
       .sessionLost, .endSilence, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }

@@ -223,4 +223,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // The watchdog.
   case recordVerdicts = 440
+
+  /// `RejectionCommand`, proposed by the leader.
+  case recordRejection = 460
 }

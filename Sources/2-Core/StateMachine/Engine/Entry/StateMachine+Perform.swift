@@ -84,6 +84,7 @@ extension StateMachine {
     case .forgetHost: try forgetHost(command.request(), &output)
     case .complete: try complete(command.request(), command, &output)
     case .fail: try fail(command.request(), command, &output)
+    case .recordRejection: recordRejection(try command.decode(RejectionCommand.init(_:)), &output)
     case .appendLogs: try appendLogs(command.request(), command, &output)
     case .reportProgress: try reportProgress(command.request(), command, &output)
     case .extendLease: try extendLease(command.request(), command, &output)

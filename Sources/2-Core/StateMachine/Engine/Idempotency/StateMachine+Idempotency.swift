@@ -89,6 +89,7 @@ extension StateMachine {
       // wording.
       answer = .success(kind.answerRules?.kept(bytes, at: version) ?? bytes)
     case .refused(let refusal):
+      if version.follows(.refusalsAreNotStored) { return }
       // Clients retry such a call with the same key, and the retry may succeed.
       if version.follows(.retriableRefusalsAreNotStored), refusal.retryAfter != nil { return }
       // A denial is not stored, because the permission may be granted a moment later.

@@ -144,16 +144,46 @@ extension StateMachine {
 
   /// Settles the event that an execution was started for, if a consumer started the execution.
   mutating func endDelivery(
-    by execution: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
+    by execution: RecordID, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
     guard !consumers.deliveries.isEmpty,
       let delivery = consumers.deliveries.removeValue(forKey: execution),
       let index = consumers.resources.index(of: delivery.consumer),
       let item = consumers[index].window[delivery.offset]
     else { return }
+    let state = ended.state
     if state == .completed { return consumers.change(index) { $0.acknowledge(item, &output) } }
     let reason = "\(state.name) \(execution.text)"
-    fail(item, of: index, reason: reason, delay: nil, isFinal: state == .cancelled, &output)
+    // Another delivery would repeat the work of a handler that has returned.
+    let isRejected = [ended.reason, ended.last.details.reason].contains {
+      $0 == ReportRejection.endReason || $0 == "RESULT_TOO_LARGE"
+    }
+    let isFinal = state == .cancelled || isRejected && version.follows(.rejectedReports)
+    fail(item, of: index, reason: reason, delay: nil, isFinal: isFinal, &output)
+  }
+
+  /// Whether the leader may mark an entry as the first one after an outage.
+  public var mayEndOutage: Bool {
+    version.follows(.deliveriesOutlastOutages) && consumers.timers.first != nil
+  }
+
+  /// Gives readers time to extend their deliveries, which nobody could do during the outage.
+  mutating func postponeDeliveries(_ output: inout ApplyOutput) {
+    var budget = 100_000
+    for timer in Array(consumers.timers) {
+      guard let index = consumers.resources.index(of: timer.subject) else { continue }
+      let timeout = consumers[index].definition.message.acknowledgeTimeout ?? .zero
+      let end = time + min(timeout, .seconds(30))
+      let expiring = Array(consumers[index].window.timers.prefix(budget).prefix { $0.when < end })
+      budget -= expiring.count
+      for due in expiring {
+        guard var item = consumers[index].window[due.subject], item.phase == .inFlight else {
+          continue
+        }
+        item.due = end
+        consumers.change(index) { $0.put(item, &output) }
+      }
+    }
   }
 
   /// Ends the deliveries, backoffs and pauses that have expired.

@@ -240,7 +240,7 @@ extension StateMachine {
       let target = ConfirmTimeCommand(command.item.body)?.time ?? .epoch
       return .cluster(target == .epoch ? "" : "from=\(time) to=\(target)")
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
-      .recordVerdicts,
+      .recordVerdicts, .recordRejection,
       .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
       .raiseVersion,

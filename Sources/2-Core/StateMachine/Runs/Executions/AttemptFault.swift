@@ -7,6 +7,7 @@ public enum AttemptFault: Hashable, Sendable {
   /// The attempt exceeded its timeout, and its worker did not report the end within the time
   /// allowed for stopping it.
   case endNotReported
+  case leaseDropped
   case resultTooLarge(bytes: UInt64, maximum: UInt64)
   case logTooLarge(max: UInt64)
   /// An operator ended the attempt without its worker.
@@ -20,6 +21,7 @@ public enum AttemptFault: Hashable, Sendable {
     switch self {
     case .timeout: record.byte(1)
     case .endNotReported: record.byte(2)
+    case .leaseDropped: record.byte(20)
     case .resultTooLarge(let bytes, let maximum):
       record.byte(3)
       record.number(bytes)
@@ -40,6 +42,7 @@ public enum AttemptFault: Hashable, Sendable {
     switch record.byte() {
     case 1: self = .timeout
     case 2: self = .endNotReported
+    case 20: self = .leaseDropped
     case 3: self = .resultTooLarge(bytes: record.number(), maximum: record.number())
     case 4: self = .logTooLarge(max: record.number())
     case 10: self = .abandoned(by: record.text(), reason: record.text())

@@ -60,6 +60,7 @@ extension Rendering {
     execution.logDroppedBytes = live.logDropped
     if live.phase == .running {
       execution.startTime = live.granted
+      execution.reportError = live.rejection?.message ?? ""
       execution.stopError = live.stopFailure?.error ?? ""
       if live.progress > 0 || !live.progressMessage.isEmpty {
         execution.progress = ExecutionProgress(
@@ -150,6 +151,7 @@ extension Rendering {
     case nil: attempt.error
     case .timeout: "the attempt ran into its timeout"
     case .endNotReported: "the worker did not report the end in time"
+    case .leaseDropped: "the worker dropped the lease without a report: see the worker's own log"
     case .logTooLarge(let max): "OUTPUT_LIMIT: its log may have \(max) bytes, and it wrote more"
     case .abandoned(let principal, let reason):
       "the attempt was abandoned by '\(principal)'" + (reason.isEmpty ? "" : ": \(reason)")

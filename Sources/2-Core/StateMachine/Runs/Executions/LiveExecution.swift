@@ -70,6 +70,16 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.logDropped ?? 0 }
     set { change(isSet: newValue != 0) { $0.logDropped = newValue } }
   }
+  /// Set only while the execution is running.
+  var rejection: ReportRejection? {
+    get { rare?.value.rejection }
+    set { change(isSet: newValue != nil) { $0.rejection = newValue } }
+  }
+  /// Whether a grant was taken back without counting as an attempt.
+  var wasDropped: Bool {
+    get { rare?.value.wasDropped ?? false }
+    set { change(isSet: newValue) { $0.wasDropped = newValue } }
+  }
   /// A percentage from 0 to 100.
   var progress: UInt8 = 0
   var progressMessage: String {
@@ -119,6 +129,8 @@ struct LiveExecution: Sendable, Hashable {
   private struct RareFields: Sendable, Hashable {
     var cancelNote: String?
     var logDropped: UInt64 = 0
+    var rejection: ReportRejection?
+    var wasDropped = false
     var progressMessage = ""
     var stopFailure: StopFailure?
     var launch: Boxed<LaunchRecord>?
@@ -230,16 +242,18 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is omitted if it is 0.
-    let fixedMark: UInt8 = isFixed ? 16 : 0
+    var marks: UInt8 = isFixed ? 16 : 0
+    if case .some = rare { marks |= (wasDropped ? 32 : 0) | (rejection == nil ? 0 : 64) }
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
-      | (blocks.isEmpty ? 0 : 8) | fixedMark
+      | (blocks.isEmpty ? 0 : 8) | marks
     if more != 0 { record.byte(more) }
     footprint?.write(to: &record)
     placement?.write(to: &record)
     if more & 4 != 0 { options.write(to: &record) }
     if more & 8 != 0 { record.byte(blocks.rawValue) }
     placement?.fixed?.write(to: &record)
+    if more & 64 != 0 { rejection?.write(to: &record) }
   }
 
   /// A decoded record. The caller has to look up the slots.
@@ -308,6 +322,8 @@ struct LiveExecution: Sendable, Hashable {
     if more & 16 != 0 {
       live.placement = PlacementRule(live.placement, fixedTo: Placement(from: &record))
     }
+    live.wasDropped = more & 32 != 0
+    if more & 64 != 0 { live.rejection = .read(from: &record) }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

@@ -86,6 +86,7 @@ extension StateMachine {
     executions[slot].session = .none
     executions[slot].cancelling = nil
     executions[slot].cancelNote = nil
+    executions[slot].rejection = nil
     executions[slot].stopFailure = nil
     executions[slot].launch = nil
     executions[slot].notBefore = max(notBefore, executions[slot].due)
@@ -139,6 +140,7 @@ extension StateMachine {
       guard executions[slot].cancelNote == nil else {
         return finish(slot, .cancelled, after: attempt, &output)
       }
+      if failIfRejected(slot, attempt, &output) { return }
       endAttempt(slot, attempt, retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
     } else {
       attempt.outcome = .cancelled
@@ -156,11 +158,12 @@ extension StateMachine {
       contentType: result?.contentType ?? "", &output)
   }
 
-  /// Fails the execution if its job does not allow an interrupted attempt to be repeated.
-  /// - Returns: Whether the execution was ended.
+  /// Fails an interrupted attempt if its report was rejected, or its job does not allow a repeat.
+  /// - Returns: Whether the attempt was ended.
   mutating func failIfNotRepeatable(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) -> Bool {
+    if failIfRejected(slot, attempt, &output) { return true }
     guard rules(of: slot).failsOnLost, !mutations.contains(.repeatsLost) else { return false }
     finish(slot, .failed, reason: "ATTEMPT_LOST", after: attempt, &output)
     return true

@@ -10,6 +10,11 @@ enum AbandonForm {
   }
 
   static func callout(_ execution: Execution, _ visit: RequestContext) -> HTML {
+    if !execution.reportError.isEmpty {
+      let error = HTML.code(execution.reportError)
+      return .callout(
+        .warning, "The handler has ended, but its report is not accepted yet: \(error)")
+    }
     if !execution.stopError.isEmpty {
       return .callout(
         .warning,

@@ -50,6 +50,7 @@ extension Execution {
     }
     if !stopError.isEmpty { return "Launcher cannot stop the command" }
     if workerLostTime != nil { return "Worker is not responding" }
+    if !reportError.isEmpty { return "Report not accepted: \(HTML.excerpt(reportError))" }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }

@@ -1,0 +1,20 @@
+import Messages
+import Testing
+import Units
+
+@testable import Worker
+
+@Suite struct FollowUpTests {
+  @Test func payloadIsExactOrTheCallFails() throws {
+    let attempt = InProcessAttempt(
+      Lease(), Grant(Lease()), secrets: ["key": Bytes("s3cret-value".utf8)], workerHost: ""
+    ) { _ in }
+    let plain = EnqueueRequest(job: "a", payload: Bytes(#"{"password": "caf\u00e9"}"#.utf8))
+    let secret = EnqueueRequest(job: "a", payload: Bytes(#"["a s3cret-value"]"#.utf8))
+    try attempt.enqueue(plain)
+    for request in [secret, EnqueueRequest(job: "a", children: [secret])] {
+      #expect(throws: HandlerLine.Problem.self) { try attempt.enqueue(request) }
+    }
+    #expect(attempt.take(closing: true)?.followUps == [plain])
+  }
+}
