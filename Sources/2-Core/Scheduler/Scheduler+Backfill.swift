@@ -45,16 +45,21 @@ extension Scheduler {
     return survey.next < end ? nil : (survey.runs.count, survey.excluded.count)
   }
 
-  /// Counts the scheduled times up to `now` that are neither decided nor excluded. This is too slow
-  /// for the event loop.
-  public mutating func countUndecided(of schedules: [ScheduleState], now: Instant, zones: ZoneState)
-    -> UInt64
+  /// Finds each schedule's times up to `end` that are neither decided nor excluded. This is too slow for
+  /// the event loop.
+  public mutating func undecided(
+    of schedules: [ScheduleState], through end: Instant, zones: ZoneState
+  )
+    -> [(schedule: ScheduleState, count: UInt64, times: ClosedRange<Instant>)]
   {
     calendar.setZones(zones)
     defer { calendar.forgetSchedules() }
-    return schedules.filter(\.isActive).reduce(0) { sum, schedule in
+    return schedules.filter(\.isActive).compactMap { schedule in
       let first = calendar.next(of: schedule, after: schedule.decided)
-      return sum + calendar.countRuns(of: schedule, from: first, through: now)
+      let runs = calendar.survey(
+        schedule, from: first, before: end + .microseconds(1), maxWork: DueCalendar.maxWorkElsewhere
+      ).runs
+      return runs.times.map { (schedule, runs.count, $0) }
     }
   }
 }

@@ -107,7 +107,7 @@ public struct Scheduler: Sendable {
   ) {
     guard var due = schedule.next, due <= now else { return }
     let zones = machine.zones.hash
-    let oldest = max(now - schedule.lateness, machine.restore.choiceEnd)
+    let oldest = max(now - schedule.lateness, machine.restore.missedEnd)
     // Each command may count as one run. Apply ignores commands beyond the schedule's limit of
     // runs.
     var left =
@@ -116,9 +116,10 @@ public struct Scheduler: Sendable {
     if due < oldest {
       let choice = machine.restore.catchUp(for: due)
       let bound = min(
-        choice == nil ? oldest : machine.restore.choiceEnd,
+        choice?.end ?? oldest,
         machine.freezeEdge(after: due, of: schedule.id))
-      let range = missed(schedule, choice ?? schedule.catchUp, zones, from: due, before: bound, now)
+      let range = missed(
+        schedule, choice?.policy ?? schedule.catchUp, zones, from: due, before: bound, now)
       fires.append(range)
       guard range.next >= oldest else { return }
       left -= 1

@@ -50,20 +50,48 @@ import Units
     (.unspecified, [2, 3, 5]),
   ])
   func aReleaseChoosesWhatIsMadeUp(choice: ReleaseRequest.MakeUp, hours: [Int64]) {
-    var leader = SchedulerTests.hourly()
+    var leader = restored()
+    let now = hour(3) + .seconds(5)
+    leader.send(.release, ReleaseRequest(validateOnly: true, makeUp: choice), at: now)
+    #expect(leader.machine.heldSince != nil && leader.refusals.isEmpty)
+    let count = leader.scheduler.undecided(of: [leader.state], through: now, zones: ZoneState())
+      .first?.count
+    leader.send(.release, ReleaseRequest(makeUp: choice, rerunRunning: true))
+    leader.runUntilIdle(at: now + .seconds(1))
+    leader.runUntilIdle(at: hour(5) + .minutes(30))
+    #expect(count == 3 && leader.firedHours == hours)
+  }
+
+  @Test(arguments: [
+    (ReleaseRequest.MakeUp.each, Int64(2), [Int64(3), 4]), (.unspecified, 2, [3, 4]),
+    (.latest, 1, [4]), (.nothing, 2, []), (.unspecified, 4, []),
+  ])
+  func runsUpToTheLossAreNotRepeated(choice: ReleaseRequest.MakeUp, loss: Int64, hours: [Int64])
+    throws
+  {
+    var leader = restored()
+    let request = ReleaseRequest(makeUp: choice, rerunRunning: true, lossTime: hour(loss))
+    leader.send(.release, request, at: hour(4) + .seconds(5))
+    leader.runUntilIdle(at: hour(4) + .seconds(6))
+    #expect(leader.firedHours == hours)
+    #expect(try leader.history.contains { $0.hasPrefix("ALREADY_RAN 1-\(loss) ×\(loss)") })
+  }
+
+  @Test func runsBeforeTheLossCountTowardMaxRuns() {
+    var leader = restored { ($0.maxRuns, $0.catchUp) = (3, .each) }
+    leader.send(.release, ReleaseRequest(rerunRunning: true, lossTime: hour(2)), at: hour(5))
+    leader.runUntilIdle(at: hour(5) + .minutes(30))
+    #expect(leader.firedHours == [3])
+  }
+
+  private func restored(_ change: (inout Schedule) -> Void = { _ in }) -> SchedulingLeader {
+    var leader = SchedulerTests.hourly(change)
     let recover = RecoverCommand(
       .restore, from: ClusterID(high: 1, low: 1), index: LogIndex(3), term: Term(1),
       member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: hour(0), note: "",
       holds: true)
     leader.apply([Command(CommandHeader(.recover), body: recover.encoded())], at: hour(0))
-    let now = hour(3) + .seconds(5)
-    leader.send(.release, ReleaseRequest(validateOnly: true, makeUp: choice), at: now)
-    #expect(leader.machine.heldSince != nil && leader.refusals.isEmpty)
-    let count = leader.scheduler.countUndecided(of: [leader.state], now: now, zones: ZoneState())
-    leader.send(.release, ReleaseRequest(makeUp: choice, rerunRunning: true))
-    leader.runUntilIdle(at: now + .seconds(1))
-    leader.runUntilIdle(at: hour(5) + .minutes(30))
-    #expect(count == 3 && leader.firedHours == hours)
+    return leader
   }
 
   @Test func aPauseEndsAtItsTimeEvenInAnOutage() throws {

@@ -128,6 +128,16 @@ import Units
     #expect(plan.range?.startTime == plan.snapshotTime && end > created)
     #expect(plan.dueTimes >= asked.seconds - created.seconds)
     #expect(plan.dueTimes <= Instant.now.seconds - created.seconds)
+    let often = try #require(plan.possibleRuns.first { $0.schedule == "often" })
+    #expect(often.job == "report" && often.count == plan.dueTimes)
+    func preview(lostAt time: Instant?) async throws -> ReleaseResponse {
+      try await client.write(
+        Methods.ClusterService.release, ReleaseRequest(validateOnly: true, lossTime: time))
+    }
+    #expect(try await preview(lostAt: often.firstTime).possibleRuns.map(\.count) == [1])
+    for time in [end - .hours(24), end + .hours(24)] {
+      await #expect(throws: CallError.self) { try await preview(lostAt: time) }
+    }
     return plan
   }
 

@@ -363,6 +363,7 @@ method(
     {
         "rerun_running": Acts(),
         "validate_only": RELEASE,
+        "loss_time": Tested("SchedulerTests/MakeUpTests.swift:runsUpToTheLossAreNotRepeated"),
         **values("make_up", RELEASE, "NOTHING LATEST EACH"),
     },
 )

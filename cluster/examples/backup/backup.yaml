@@ -7,6 +7,8 @@ placement:
   required: role = backup  # Give this label to exactly one host, which should not be a node.
 concurrency:
   limit: 1
+retry:
+  onLost: fail  # Every backup contains this job as running. A restored cluster must not repeat it.
 timeouts:
   attempt: 2h
 environment:

@@ -313,6 +313,10 @@ public struct VersionRule: Sendable {
   public static let auditValues = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.
   public static let timeCanBeSetBack = VersionRule(since: .v11)
+  /// A scheduled run and its parts store idempotency keys that survive a restore.
+  public static let runKeys = VersionRule(since: .v11)
+  /// A release can skip the runs that were scheduled before the old cluster was lost.
+  public static let lossTime = VersionRule(since: .v11)
   /// ApplyJobs warns about the missing jobs of steps only after it has created all jobs of the set.
   public static let stepWarningsCoverTheSet = VersionRule(since: .v11)
   /// The roles `syncer` and `approver`, admin-only secrets, commits, and a viewer's check of jobs exist.

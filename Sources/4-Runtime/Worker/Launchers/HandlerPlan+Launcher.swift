@@ -81,7 +81,9 @@ extension HandlerPlan {
     variables["CARILLON_DESCRIPTORS"] =
       start.descriptors.keys.sorted().map { String($0) }.joined(separator: " ")
     variables["CARILLON_LAUNCH_ID"] = call.id
-    if let created = lease.due?.fireTime {
+    if !launch.idempotencyKey.isEmpty {
+      variables["CARILLON_IDEMPOTENCY_KEY"] = launch.idempotencyKey
+    } else if let created = lease.due?.fireTime {
       variables["CARILLON_IDEMPOTENCY_KEY"] =
         "\(lease.execution)-\((created - Instant.epoch).microseconds)"
     }

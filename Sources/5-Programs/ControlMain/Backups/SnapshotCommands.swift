@@ -224,11 +224,13 @@ struct ReleaseCommand: ClusterCommand {
 
       After the release, executions that were running at the time of the backup are retried as \
       if their worker had been lost. Each schedule applies its catch-up policy to the runs that \
-      it has missed since the backup.
+      it has missed since the backup. The old cluster may already have started some of those runs, \
+      which the dry run lists. Use --lost-at to skip them.
 
       Examples:
         clusterctl release --dry-run
         clusterctl release --yes
+        clusterctl release --yes --lost-at 2027-03-27T14:05
         clusterctl release --yes --run-missed nothing
       """)
 
@@ -242,12 +244,18 @@ struct ReleaseCommand: ClusterCommand {
       schedule.
       """, valueName: "policy"))
   var makeUp: String?
+  @Option(
+    help: ArgumentHelp(
+      "When the old cluster stopped, such as 14:05 or 2h (ago). Runs scheduled until then are skipped.",
+      valueName: "time"))
+  var lostAt: String?
   @Flag(help: "Show the interrupted executions and the missed runs, without releasing the cluster.")
   var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
     if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "catch-up policy") }
+    request.lossTime = try lostAt.map { try MomentText.local(.past).read($0, "--lost-at").local }
     if !dryRun {
       try confirmation.ask("let the cluster start its scheduled runs and waiting executions")
     }
@@ -255,12 +263,39 @@ struct ReleaseCommand: ClusterCommand {
     let state = answer.held ? "held" : "released"
     Printer(format: cluster.output).object(answer, name: state) {
       guard let time = answer.snapshotTime else { return ["the cluster was not on hold"] }
+      let missed =
+        answer.dueTimes - (lostAt == nil ? 0 : min(answer.dueTimes, answer.possibleRunCount))
       return ["\(state); the backup was taken at \(time)"]
         + FieldLine.all([
-          "missed": answer.range == nil ? "" : NumberText.count(answer.dueTimes, "scheduled run"),
+          "missed": answer.range == nil ? "" : NumberText.count(missed, "scheduled run"),
           "interrupted": answer.running.joined(separator: " "),
-        ])
+        ]) + possibleRuns(answer)
     }
+  }
+
+  private func possibleRuns(_ answer: ReleaseResponse) -> [String] {
+    let waiting =
+      "Executions that were waiting at the backup may also have run: see 'clusterctl execution list'."
+    guard answer.possibleRunCount > 0 else { return dryRun ? [waiting] : [] }
+    var table = Table([
+      .init("JOB"), .init("SCHEDULE"), .init("RUNS", .right), .init("FIRST"), .init("LAST"),
+    ])
+    for runs in answer.possibleRuns {
+      let times = [runs.firstTime, runs.lastTime].map { $0.map(TimeText.utc) ?? "" }
+      table.add([runs.job, runs.schedule, NumberText.grouped(runs.count)] + times)
+    }
+    let count = NumberText.count(answer.possibleRunCount, "scheduled run")
+    var lines = [
+      "", "\(count) may already have happened\(lostAt == nil ? "" : ", and will be skipped"):",
+    ]
+    lines += table.lines
+    let unlisted = answer.possibleRuns.reduce(answer.possibleRunCount) { $0 - min($0, $1.count) }
+    if unlisted > 0 { lines.append("and \(NumberText.count(unlisted, "run")) of other schedules") }
+    guard dryRun else { return lines }
+    if lostAt == nil {
+      lines.append("To skip the runs up to the loss of the old cluster, add --lost-at TIME.")
+    }
+    return lines + [waiting]
   }
 }
 

@@ -11,7 +11,7 @@ extension StateMachine {
     guard heldSince == nil, let index = schedules.index(of: command.schedule),
       isInForce(command, index)
     else { return .success([]) }
-    let oldest = max(time - schedules[index].lateness, restore.choiceEnd)
+    let oldest = max(time - schedules[index].lateness, restore.missedEnd)
     let isMissed = command.due < oldest
     if isMissed {
       guard
@@ -58,6 +58,13 @@ extension StateMachine {
       guard times.count > 0 else { return }
       countFrozen(times.count, of: command, index)
       leaveOut(times, .frozen, on: freeze, index, &output)
+    } else if isMissed, command.through < restore.lossEnd {
+      times.count -= skipRequested(in: command, index, &output)
+      guard times.count > 0 else { return }
+      // The lost cluster's runs count toward `max_runs`.
+      let (fired, limit) = (schedules[index].fired, schedules[index].runs)
+      if fired < limit { schedules[index].fired += min(times.count, limit - fired) }
+      leaveOut(times, .alreadyRan, on: .none, index, &output)
     } else if isMissed {
       catchUp(times, of: command, index, &output)
     } else {
@@ -113,8 +120,7 @@ extension StateMachine {
     schedules[index].zoneHash = zones.hash
   }
 
-  /// Records frozen or excluded times as skipped, and publishes one event for them. The catch-up
-  /// policy does not apply to these times.
+  /// Records times to which the catch-up policy does not apply as skipped, and publishes one event.
   private mutating func leaveOut(
     _ times: DueTimes, _ reason: SkipReason, on cause: RecordID, _ index: Int,
     _ output: inout ApplyOutput
@@ -138,7 +144,7 @@ extension StateMachine {
   ) {
     var times = times
     var left = command.count - skipRequested(in: command, index, &output)
-    switch restore.catchUp(for: command.due) ?? schedules[index].catchUp {
+    switch restore.catchUp(for: command.due)?.policy ?? schedules[index].catchUp {
     case .latest:
       let newest = command.requested?.newestOther ?? command.through
       if left > 0, time - newest <= schedules[index].catchUpWindow {
@@ -314,6 +320,9 @@ extension StateMachine {
     }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
+    if waiting.standsFor > 0, jobs[version: jobs[job: job].current].definition.policy.needsRunKey {
+      new.options.runKey = runKey(ofSchedule: index, due: waiting.due)
+    }
     let id = carryOut(decision, for: new, &output)
     schedules[index].lastExecution = id
     if waiting.standsFor > 0 {

@@ -89,6 +89,9 @@ extension Rendering {
           lease.launch.orEmpty.environment.append(variable)
         }
       }
+      if let key = creation.options.runKey, lease.launch?.launcher.isEmpty == false {
+        lease.launch?.idempotencyKey = key.description
+      }
       if let own = creation.options.attempts?.timeouts?.progress { lease.progressTimeout = own }
       lease.origin = origin(creation.origin)
       lease.correlation = creation.root == grant.execution ? "" : creation.root.text

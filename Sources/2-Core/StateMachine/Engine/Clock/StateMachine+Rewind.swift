@@ -189,8 +189,9 @@ extension StateMachine {
     }
     // A retention step that is in progress has measured ages against the wrong time.
     if ledger.isOpen { ledger.advanceRevision() }
-    if restore.choiceEnd > time {
-      restore.choiceEnd = time
+    if restore.missedEnd > time {
+      restore.choiceEnd = min(restore.choiceEnd, time)
+      restore.lossEnd = min(restore.lossEnd, time)
       restore.write(&output)
     }
     rewind.clamp(&heldSince)

@@ -9,13 +9,22 @@ public struct RestoreRecord: Hashable, Sendable {
   var running: [RecordID] = []
   /// Runs scheduled before this time count as missed and follow `choice`. The epoch if no policy
   /// was chosen.
-  public internal(set) var choiceEnd = Instant.epoch
+  var choiceEnd = Instant.epoch
   var choice = CatchUpPolicy.latest
+  /// The lost cluster has run the times before this one. The epoch if no loss time was given.
+  var lossEnd = Instant.epoch
+
+  /// Runs scheduled before this time never count as merely late.
+  public var missedEnd: Instant { max(choiceEnd, lossEnd) }
 
   init() {}
 
-  /// Returns the catch-up policy for a scheduled time, or nil if the schedule's own policy applies.
-  public func catchUp(for due: Instant) -> CatchUpPolicy? { due < choiceEnd ? choice : nil }
+  /// Returns the catch-up policy for a scheduled time and the end of the period that it covers, or nil
+  /// if the schedule's own policy applies.
+  public func catchUp(for due: Instant) -> (policy: CatchUpPolicy, end: Instant)? {
+    if due < lossEnd { return (CatchUpPolicy.none, lossEnd) }
+    return due < choiceEnd ? (choice, choiceEnd) : nil
+  }
 
   func write(_ output: inout ApplyOutput) {
     var record = RecordWriter()
@@ -23,6 +32,7 @@ public struct RestoreRecord: Hashable, Sendable {
     record.numbers(running.map(\.rawValue))
     record.time(choiceEnd)
     record.byte(choice.rawValue)
+    if lossEnd != .epoch { record.time(lossEnd) }
     output.put(Keys.key(.restore), record.bytes)
   }
 
@@ -32,6 +42,7 @@ public struct RestoreRecord: Hashable, Sendable {
     running = record.numbers().map { RecordID($0) }
     choiceEnd = record.time()
     choice = record.value()
+    if !record.isAtEnd { lossEnd = record.time() }
     return !record.isDamaged
   }
 }

@@ -77,6 +77,10 @@ extension StateMachine {
       (restore.choice, restore.choiceEnd) = (choice, time)
       restore.write(&output)
     }
+    if version.follows(.lossTime), let loss = request.lossTime {
+      restore.lossEnd = min(loss + .microseconds(1), time)
+      restore.write(&output)
+    }
     endHold(since: since, command, &output)
     return .success(output.wantsAnswers ? response.encoded() : [])
   }

@@ -12,12 +12,14 @@ struct ExecutionOptions: Sendable, Hashable {
     var approval: Boxed<ApprovalState>?
     var runner: Boxed<String>?
     var requesters: Boxed<[String]>?
+    var runKey: Hash128?
 
     var mask: UInt8 {
       (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) | requestMask
-        | requesterMask
+        | requesterMask | keyMask
     }
     private var requesterMask: UInt8 { requesters == nil ? 0 : 64 }
+    private var keyMask: UInt8 { runKey == nil ? 0 : 128 }
     private var requestMask: UInt8 {
       (deduplication == nil ? 0 : 8) | (approval == nil ? 0 : 16) | (runner == nil ? 0 : 32)
     }
@@ -80,6 +82,12 @@ struct ExecutionOptions: Sendable, Hashable {
   @inline(__always)
   var sharedRequesters: Boxed<[String]>? { sections?.value.requesters }
 
+  /// The idempotency key for launchers, in a scheduled run and its parts.
+  var runKey: Hash128? {
+    get { sections?.value.runKey }
+    set { change { $0.runKey = newValue } }
+  }
+
   private mutating func change(_ body: (inout Sections) -> Void) {
     var changed = sections?.value ?? Sections()
     body(&changed)
@@ -102,6 +110,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if let approval { record.blob(approval.encoded()) }
     if let runner { record.text(runner) }
     if let sharedRequesters { record.texts(sharedRequesters.value) }
+    if let runKey { record.hash(runKey) }
   }
 
   init(from record: inout RecordReader) {
@@ -113,6 +122,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if mask & 16 != 0 { approval = try? ApprovalState(decoding: record.blob()) }
     if mask & 32 != 0 { runner = record.text() }
     if mask & 64 != 0 { requesters = record.texts() }
+    if mask & 128 != 0 { runKey = record.hash() }
     if mask != sections?.value.mask ?? 0 { record.fail() }
   }
 }

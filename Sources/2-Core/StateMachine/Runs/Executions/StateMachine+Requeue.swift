@@ -38,6 +38,7 @@ extension StateMachine {
       var new = NewExecution(job: job)
       new.payload = source.payload
       new.options = source.options
+      new.options.runKey = nil
       new.options.flow = try flowOptions(repeating: source)
       if version.follows(.plannedRequeues) {
         plans[index] = try planRequeue(of: source, as: &new, kept: kept[index]?.definition, command)

@@ -53,6 +53,9 @@ extension StateMachine {
       new.placement = new.placement?.bound(to: site)
       new.options.flow?.boundHost = site.host
     }
+    if let key = parent.options.runKey {
+      new.options.runKey = flows[id]?.members.runKey(of: index, under: key)
+    }
     (new.origin, new.inherited) = (.child, source.cause)
     (new.principal, new.trace) = (source.principal, source.trace)
     new.otherRequesters = source.otherRequesters

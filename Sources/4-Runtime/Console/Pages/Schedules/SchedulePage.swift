@@ -159,7 +159,7 @@ enum SchedulePage {
         "\(skip.on.isEmpty ? "an execution" : HTML.execution(skip.on)) was still active"
       case .bufferFull: "too many runs were already queued"
       case .queueFull: "the queue was full"
-      case .alreadyRan: "it had already run while the clocks were ahead"
+      case .alreadyRan: "it had already run, before a restore or while the clocks were ahead"
       case .paused: "the schedule was paused until \(HTML.time(end))"
       case .missed: "the cluster could not start the run in time"
       case .frozen: "of a \(HTML.link("freeze", .freezes))"
