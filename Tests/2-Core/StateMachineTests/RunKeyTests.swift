@@ -45,7 +45,7 @@ import Units
     restored.edit("a", "description") { $0.description = "shifts the IDs" }
     var otherCluster = scheduled {
       Self.request(&$0)
-      $0.clock += .seconds(1)
+      $0.clock = $0.clock + .seconds(1)
     }
     fire(&node)
     fire(&restored)
@@ -61,7 +61,7 @@ import Units
 
   @Test func everyPartOfANestedFlowHasItsOwnKeyInAnyOrderOfItems() throws {
     var node = scheduled {
-      $0.stepJob("inner", ["list", "each:list /list"]) { $0.launcher = "http" }
+      $0.stepJob("inner", ["list", "each:list /results/list"]) { $0.launcher = "http" }
       $0.stepJob("a", ["first", "inner:first job"]) {
         ($0.launcher, $0.target) = ("http", Target(mode: .all))
       }

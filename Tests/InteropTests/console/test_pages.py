@@ -142,6 +142,7 @@ FORMS = [
     ("hold-release", "/holds/{failed}/release", "clusterctl hold release"),
     ("freeze", "/freezes/-/new", "clusterctl freeze"),
     ("unfreeze", "/freezes/{freeze}/unfreeze", "clusterctl unfreeze"),
+    ("host-add", "/hosts/-/add", "clusterctl host add"),
     ("worker-drain", "/workers/{worker}/drain", "clusterctl worker drain rack-a1"),
     ("host-drain", "/hosts/{host}/drain", "clusterctl host drain"),
     ("host-resume", "/hosts/{host}/resume", "clusterctl host resume"),

@@ -43,6 +43,37 @@ class AbsentHosts(NodeCase):
         self.ctl("host", "resume", "app1")
         self.assertEqual(self.ended(execution)["state"], "COMPLETED")
 
+    def test_hosts_are_imported_edited_exported_and_applied_again(self):
+        def host(*words):
+            return self.ctl("host", *words).stdout
+
+        # No worker matches, so nothing connects to the host.
+        inventory, file = self.folder / "inventory.json", self.folder / "hosts.yaml"
+        variables = {"_meta": {"hostvars": {"far": {"ansible_host": HOST, "ansible_port": 1}}}}
+        inventory.write_text(json.dumps(variables | {"web": {"hosts": ["far"]}}), "utf-16")
+        form = {"host": "far", "connection.launcher": "ssh", "connection.worker_selector": "nobody"}
+        self.page("/hosts/-/add", _key="add", labels="rack=b4", **form)
+        self.page("/hosts/-/add?edit=far", _key="edit", labels="rack=b5\ngroup.old=true", **form)
+        host("import", str(inventory), "--with", "port=2", "--no-wait")
+        found = self.api.ok("GET", "/hosts/far")
+        self.assertEqual(found["labels"], {"group.web": "true", "rack": "b5"})
+        self.assertEqual(found["connection"]["options"], {"host": HOST, "port": "1"})
+
+        exported = host("export")
+        file.write_text(exported)
+        self.assertEqual(host("apply", "-f", str(file)), "host far unchanged\n")
+        host("remove", "far")
+        self.assertIn("would be added", host("apply", "-f", str(file), "--dry-run"))
+        file.write_text(exported + "---\nhosts: [{name: bad, launcher: ../sh}]\n")
+        self.assertIn("host 'bad'", self.ctl("host", "apply", "-f", str(file), status=65).stderr)
+        self.assertNotIn("far", host("export"))
+        file.write_text(exported)
+        self.assertIn(
+            "no connected worker", self.ctl("host", "apply", "-f", str(file), status=1).stderr
+        )
+        self.assertEqual(host("export"), exported)
+        host("remove", "far")
+
     def test_an_operator_moves_a_job_away_from_a_silent_host(self):
         self.api.ok("PUT", "/settings?updateMask=sessionTtl", {"sessionTtl": "2s"})
         self.api.ok("PUT", "/settings?updateMask=killGrace", {"killGrace": "1s"})

@@ -135,6 +135,7 @@ enum Routes {
     ("workers/*/drain", .form(WorkerPages.drain)),
     ("workers/*/resume", .form(WorkerPages.resume)),
     ("hosts", .page(HostPages.list)),
+    ("hosts/-/add", .form(HostForm.make)),
     ("hosts/*", .page(HostPages.one)),
     ("hosts/*/drain", .form(HostMaintenancePages.drain)),
     ("hosts/*/resume", .form(HostMaintenancePages.resume)),

@@ -19,9 +19,9 @@ struct FileObject {
   private static let yamlLimits = YAMLNode.Limits(values: 2_000_000, bytes: JobFile.maxBytes)
 
   /// Parses a JSON file. As in manifests, comments and trailing commas are allowed.
-  init(file: String, text: Bytes) throws(Problem) {
+  init(file: String, text: Bytes, noun: String = "job") throws(Problem) {
     let strict = JSONComments.strict(text)
-    guard strict.contains(where: { $0 > 0x20 }) else { throw Self.empty(file) }
+    guard strict.contains(where: { $0 > 0x20 }) else { throw Self.empty(file, noun) }
     (self.file, source) = (file, .json(strict))
     json = try JSONFile.tree(strict, of: file)
   }
@@ -31,22 +31,25 @@ struct FileObject {
   }
 
   /// Parses a JSON file, or the documents of a YAML file.
-  static func documents(file: String, text: Bytes) throws(Problem) -> [FileObject] {
+  static func documents(file: String, text: Bytes, noun: String = "job") throws(Problem)
+    -> [FileObject]
+  {
     if FileFormat(of: text, named: file) == .json {
-      return [try FileObject(file: file, text: text)]
+      return [try FileObject(file: file, text: text, noun: noun)]
     }
     let documents: [YAMLNode]
     do { documents = try YAMLNode.documents(in: text, limits: yamlLimits) } catch {
       throw JSONFile.problem(error, in: text, of: file)
     }
-    guard !documents.isEmpty else { throw empty(file) }
+    guard !documents.isEmpty else { throw empty(file, noun) }
     return documents.map { FileObject(file: file, document: $0.withoutExtensions) }
   }
 
-  private static func empty(_ file: String) -> Problem {
+  private static func empty(_ file: String, _ noun: String) -> Problem {
     Problem(
       "\(file) is empty",
-      hint: "write [] for a file without jobs; 'clusterctl job export' shows the expected format",
+      hint:
+        "write [] for a file without \(noun)s; 'clusterctl \(noun) export' shows the expected format",
       status: .data)
   }
 
@@ -225,7 +228,7 @@ struct FileObject {
     }
   }
 
-  private func scalar() throws(Problem) -> String {
+  func scalar() throws(Problem) -> String {
     switch json {
     case .string(let text), .number(let text): return text
     case .bool(let flag): return "\(flag)"

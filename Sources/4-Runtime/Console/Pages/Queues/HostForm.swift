@@ -1,0 +1,59 @@
+import Messages
+import Units
+
+/// The form that adds a host without a worker. With `?edit=NAME`, it changes that host.
+enum HostForm {
+  static let link = Link.hosts / "-" / "add"
+
+  static func editButton(_ host: Host, _ visit: RequestContext) -> HTML {
+    guard host.connection != nil else { return "" }
+    return visit.overCluster.button("Edit…", link.with("edit", host.name), for: .admin)
+  }
+
+  static func make(_ visit: RequestContext) async throws -> Form {
+    try visit.overCluster.requireForForm(.admin)
+    let (name, isNew) = (visit.input["edit"], visit.input["edit"].isEmpty)
+    let host: Host =
+      isNew ? Host() : try await visit.read(Methods.HostService.getHost, GetHostRequest(host: name))
+    let old = host.connection ?? HostConnection(launcher: "ssh")
+    let pairs = "Enter one KEY=VALUE per line, such as"
+    let fields = [
+      isNew
+        ? Field("host", "Name", hint: "Also the default address.").required : .hidden("host", name),
+      Field(
+        "labels", "Labels", .lines(2), FormValues.text(of: host.labels), hint: "\(pairs) role=web."),
+      Field("connection.launcher", "Launcher", .text, old.launcher).required,
+      Field(
+        "connection.options", "Options", .lines(4), FormValues.text(of: old.options),
+        hint: "\(pairs) user=deploy, port=2222 or host_key=ssh-ed25519 AAAA…"),
+      Field("connection.secret", "Name of the secret with the private key", .text, old.secret),
+      Field(
+        "connection.worker_selector", "Workers that may connect", .text, old.workerSelector,
+        hint: "A host name, or a filter such as zone = dmz. Default: all."),
+    ]
+    var form = Form(
+      isNew ? "Add an SSH host" : "Edit host \(name)", fields, visit,
+      back: isNew ? .hosts : .host(name))
+    @Sendable func request(_ values: FormValues) throws(Failure) -> AddHostRequest {
+      let connection = HostConnection(
+        launcher: values.text("connection.launcher"),
+        options: try values.labels("connection.options"),
+        secret: values.text("connection.secret"),
+        workerSelector: FilterText.hostSelector(values.text("connection.worker_selector")))
+      return AddHostRequest(
+        host: values.text("host"), labels: try values.labels("labels"), connection: connection,
+        replace: !isNew)
+    }
+    if isNew, let shown = try? request(form.values), let new = shown.connection {
+      form.command = CLICommand("host add", shown.host).option("via", new.launcher)
+        .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
+        .options("with", new.options.map { "\($0.key)=\($0.value)" })
+        .option("secret", new.secret).option("workers", new.workerSelector)
+    }
+    return form.submits("Save and test") { values in
+      try await visit.perform(Methods.HostService.addHost, request(values))
+      return .done(
+        "Saved the host, and started its connection test.", at: .host(values.text("host")))
+    }
+  }
+}

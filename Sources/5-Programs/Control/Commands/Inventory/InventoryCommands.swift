@@ -1,0 +1,129 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+internal import YAML
+
+struct HostAdd: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "add",
+    abstract: "Add a host that workers reach over SSH, and test the connection.",
+    discussion: """
+      The usual options for --with are host, port, user, host_key, become and jump.
+
+      Examples:
+        clusterctl host add web7 --via ssh --label role=web --with user=deploy --secret ssh/key
+        clusterctl host add db2 --with host=10.0.0.8 --with become=postgres --secret ssh/key
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The name of the host, which is also its default address.") var host: String
+  @OptionGroup var flags: HostFlags
+  @OptionGroup var applier: HostApplier
+
+  func run(on cluster: Cluster) async throws {
+    try await applier.apply([flags.applied(to: AddHostRequest(host: host))], over: [:], on: cluster)
+  }
+}
+
+struct HostUpdate: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "update", abstract: "Change an SSH host, and test its connection again.",
+    discussion: """
+      Labels and options that you do not name are unchanged. An empty value removes one.
+
+      Examples:
+        clusterctl host update web7 --label rack=b4 --with become=
+        clusterctl host update web7
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The name of the host.", completion: Completion.hosts) var host: String
+  @OptionGroup var flags: HostFlags
+  @OptionGroup var applier: HostApplier
+
+  func run(on cluster: Cluster) async throws {
+    let stored = try await HostApplier.stored(on: cluster)
+    guard let old = stored[host] else {
+      throw Problem("no host '\(host)' was added with 'clusterctl host add'", status: .missing)
+    }
+    try await applier.apply([flags.applied(to: old)], over: stored, retests: true, on: cluster)
+  }
+}
+
+struct HostApply: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "apply", abstract: "Add or replace the SSH hosts that a file lists.",
+    discussion: """
+      Examples:
+        clusterctl host apply -f hosts.yaml --dry-run
+        clusterctl host apply -f hosts.yaml
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Option(
+    name: .shortAndLong, help: "A YAML or JSON file, or - for standard input.", completion: .file())
+  var file: String
+  @OptionGroup var applier: HostApplier
+
+  func run(on cluster: Cluster) async throws {
+    let hosts = try HostFile.hosts(in: HostFile.text(file), file: file)
+    try await applier.apply(hosts, over: HostApplier.stored(on: cluster), on: cluster)
+  }
+}
+
+struct HostExport: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "export", abstract: "Print the SSH hosts as a file for 'host apply'.",
+    discussion: """
+      Examples:
+        clusterctl host export > hosts.yaml
+        clusterctl host export -o json
+      """)
+
+  @OptionGroup var global: GlobalOptions
+
+  func run(on cluster: Cluster) async throws {
+    let hosts = try await HostApplier.stored(on: cluster).values.sorted { $0.host < $1.host }
+    let tree = JSON.object([.init("hosts", .array(hosts.map(HostFile.entry)))])
+    let names = hosts.map(\.host).joined(separator: "\n")
+    Printer(format: cluster.output).tree(tree, name: names) { YAMLText.lines(tree) }
+  }
+}
+
+struct HostImport: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "import", abstract: "Add or update SSH hosts from an Ansible inventory.",
+    discussion: """
+      Each group becomes a label such as group.web=true. The flags apply to every host, but the \
+      inventory's own values take precedence.
+
+      Examples:
+        ansible-inventory --list | clusterctl host import - --secret ssh/key --dry-run
+        clusterctl host import inventory.json --secret ssh/key --with user=deploy
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(
+    help: "The output of 'ansible-inventory --list', or - for standard input.", completion: .file())
+  var file: String
+  @OptionGroup var flags: HostFlags
+  @OptionGroup var applier: HostApplier
+
+  func run(on cluster: Cluster) async throws {
+    let inventory = try AnsibleInventory(HostFile.text(file), file: file)
+    Terminal.warn(inventory.warnings)
+    if inventory.hosts.isEmpty { throw Problem("the inventory has no usable host", status: .data) }
+    let stored = try await HostApplier.stored(on: cluster)
+    let hosts = try inventory.hosts.map { name, labels, options in
+      // A host keeps what an inventory cannot express, such as its host key.
+      var host = stored[name] ?? AddHostRequest(host: name)
+      host.labels = host.labels.filter { !$0.key.hasPrefix(AnsibleInventory.groupPrefix) } + labels
+      host.connection?.options.removeAll { AnsibleInventory.options.contains($0.key) }
+      host = try flags.applied(to: host)
+      let defaults = host.connection?.options ?? []
+      host.connection?.options = defaults.setting(options)
+      return host
+    }
+    try await applier.apply(hosts, over: stored, on: cluster)
+  }
+}

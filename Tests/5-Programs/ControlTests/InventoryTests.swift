@@ -1,0 +1,85 @@
+import ArgumentParser
+import Messages
+import Testing
+import Units
+import YAML
+
+@testable import Control
+
+@Suite struct InventoryTests {
+  private func lines(_ inventory: AnsibleInventory) -> [String] {
+    inventory.hosts.map { name, labels, options in
+      ([name] + labels.map(\.key) + options.map { "\($0.key)=\($0.value)" }).joined(separator: " ")
+    }
+  }
+
+  @Test func outputOfAnsibleBecomesHosts() throws {
+    let tests = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
+    let text = try HostFile.text("/\(tests)/InteropTests/launchers/ansible/list.json")
+    let inventory = try AnsibleInventory(text, file: "f")
+    let expected = [
+      "db1 group.DB_servers group.production host=2001:db8::1 port=22 user=deploy become=postgres "
+        + "jump=admin@gate.example.com:2200",
+      "lone.example.com user=deploy",
+      "web1 group.production group.web port=2222 user=deploy",
+      "web2 group.production group.web port=2222 user=deploy",
+      "web3 group.production group.web host=192.0.2.3 port=2222 user=deploy become=root",
+    ]
+    #expect(lines(inventory) == expected)
+    let warnings = inventory.warnings.joined(separator: "\n")
+    for host in ["windows", "template", "option", "shell", "proxy", "su"] {
+      #expect(warnings.contains("\(host): skipped"))
+    }
+    #expect(warnings.contains("db1: ansible_password is not") && !warnings.contains("hunter2"))
+  }
+
+  @Test(arguments: [
+    ("-J gate", ["h jump=gate"]), ("-oProxyJump='u@[::1]:22' -C", ["h jump=u@[::1]:22"]),
+    ("-o ProxyCommand='ssh -W %h:%p -q u@gate' -o ForwardAgent=yes", ["h jump=u@gate"]),
+    ("-o StrictHostKeyChecking=no", ["h"]), ("-o ProxyJump=none", ["h"]), ("-J a,b", []),
+    ("-J -v", []), ("-J $(id)", []), ("-F config", []), ("-o Port=2", []), ("-J {{ gate }}", []),
+    ("-o ProxyCommand='ssh -p 2 -W %h:%p gate'", []),
+  ])
+  func onlyAJumpHostIsTakenFromArguments(arguments: String, expected: [String]) throws {
+    let text = #"{"_meta":{"hostvars":{"h":{"ansible_ssh_extra_args":"\#(arguments)"}}}}"#
+    #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f")) == expected)
+  }
+
+  @Test func hostWithoutVariablesIsFoundInCircularGroups() throws {
+    let text =
+      #"{"_meta":{"hostvars":{}},"a":{"hosts":["h"],"children":["b"]},"b":{"children":["a"]}}"#
+    #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f")) == ["h group.a group.b"])
+  }
+
+  @Test(arguments: [
+    "", "h ansible_password=hunter2", #"{"ansible_password":"hunter2""#, "[]",
+    #"{"_meta":{"hostvars":{}},"all":{"vars":{"ansible_password":"hunter2"}}}"#,
+  ])
+  func otherFormatsAreRejectedWithoutQuotingThem(text: String) {
+    let problem = #expect(throws: Problem.self) {
+      try AnsibleInventory(Bytes(text.utf8), file: "f")
+    }
+    #expect(problem?.text.contains("hunter2") == false)
+  }
+
+  @Test func exportAppliesAgainAndFlagsChangeOnlyWhatTheyName() throws {
+    let host = try HostFlags.parse([
+      "--label=a=no", "--label=b=010", "--with=port=22", "--with=host_key=k A==", "--workers=gate",
+    ]).applied(to: AddHostRequest(host: "1.10"))
+    let tree = JSON.object([.init("hosts", .array([HostFile.entry(host)]))])
+    for text in [tree.encoded, YAMLText.lines(tree).joined(separator: "\r\n")] {
+      #expect(try HostFile.hosts(in: Bytes(text.utf8), file: "-") == [host])
+    }
+    let changed = try HostFlags.parse(["--label=a=", "--with=port=2", "--secret=s"]).applied(
+      to: host)
+    let expected = ["labels.a: no -> (removed)", "options.port: 22 -> 2", "secret: s"]
+    #expect(HostFile.changes(from: host, to: changed) == expected)
+  }
+
+  @Test(arguments: ["name: a", "secret: s", "{name: b, secrets: s}", "{name: b, labels: [x]}"])
+  func mistakeInAFileNamesItsLine(entry: String) {
+    let text = Bytes("hosts:\n- name: a\n- \(entry)\n".utf8)
+    let problem = #expect(throws: Problem.self) { try HostFile.hosts(in: text, file: "f.yaml") }
+    #expect(problem?.message.hasPrefix("f.yaml, line 3: ") == true)
+  }
+}
