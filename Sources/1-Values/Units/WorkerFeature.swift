@@ -4,8 +4,6 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case commands
   /// The worker sets the environment, the directory and the user that a job specifies.
   case launch
-  /// The worker passes `Launch.idempotency_key` to launchers.
-  case runKeys = "run-keys"
   case secrets
   case masking
   case sandbox

@@ -6,7 +6,7 @@ import Units
 
 /// A copy of a node stands for a backup.
 @Suite struct RunKeyTests {
-  private static let features = ["commands", "launch", "launcher:http", "run-keys"]
+  private static let features = ["commands", "launch", "launcher:http", "outputs"]
 
   private func scheduled(_ define: (inout SingleNode) -> Void = Self.request) -> SingleNode {
     var node = SingleNode()

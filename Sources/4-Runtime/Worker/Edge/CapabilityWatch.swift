@@ -65,7 +65,6 @@ final class CapabilityWatch {
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
     var features = ofHost.union([
       .launch, .outputs, .secrets, .masking, .successExitCodes, .parameters, .reuse, .workspace,
-      .runKeys,
     ])
     if runsCommands { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }

@@ -12,7 +12,8 @@ extension StateMachine {
     let launcher = LauncherName.feature(of: "")
     for session in sessions.sessions.indices {
       let features = sessions[session].capabilities.features
-      if features.hasBytes(of: WorkerFeature.runKeys.rawValue) { continue }
+      // Every worker since release 0.5.0 has this feature.
+      if features.contains(WorkerFeature.outputs.rawValue) { continue }
       if features.contains(where: { $0.utf8.starts(with: launcher.utf8) }) { return nil }
     }
     var record = RecordWriter()

@@ -87,12 +87,12 @@ struct AnsibleInventory {
     let options = zip(Self.options, values).compactMap { key, value in value.map { Label(key, $0) }
     }
     for option in [Label("name", host)] + options {
-      let marks = ["user": "@", "become": "@", "jump": "@:[]"][option.key] ?? ":"
+      let marks = ["user": "@", "become": "@", "jump": "@:[]", "host": ":"][option.key] ?? ""
       guard !option.value.hasPrefix("-"), option.key != "port" || UInt16(option.value) != nil,
         option.value.allSatisfy({
           $0.isASCII && ($0.isLetter || $0.isNumber || "_.-\(marks)".contains($0))
         })
-      else { throw Unusable(reason: "the value for '\(option.key)' is not valid for SSH") }
+      else { throw Unusable(reason: "the value for '\(option.key)' is not valid") }
     }
     for name in variables.objectMembers?.map(\.key) ?? [] where name.hasPrefix("ansible_") {
       guard name.contains("_pass") || name.contains("private_key") else { continue }

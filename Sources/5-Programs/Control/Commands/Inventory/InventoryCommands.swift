@@ -114,7 +114,13 @@ struct HostImport: ClusterCommand {
     Terminal.warn(inventory.warnings)
     if inventory.hosts.isEmpty { throw Problem("the inventory has no usable host", status: .data) }
     let stored = try await HostApplier.stored(on: cluster)
-    let hosts = try inventory.hosts.map { name, labels, options in
+    let listed = try await HostList.read("", on: cluster).items.filter { $0.connection == nil }
+    let taken = Set(listed.map(\.name)).intersection(inventory.hosts.map(\.name))
+    if !taken.isEmpty {
+      Terminal.warn(["\(JobFolder.list(taken.sorted())): skipped, because the host has a worker"])
+    }
+    let hosts = try inventory.hosts.filter { !taken.contains($0.name) }.map {
+      name, labels, options in
       // A host keeps what an inventory cannot express, such as its host key.
       var host = stored[name] ?? AddHostRequest(host: name)
       host.labels = host.labels.filter { !$0.key.hasPrefix(AnsibleInventory.groupPrefix) } + labels
