@@ -4,8 +4,12 @@ internal import Units
 enum HostText {
   /// Returns `online`, or a text such as `AWAY since 03:36:10 (the worker stopped responding)`.
   static func state(of host: Host, now: Instant) -> String {
-    guard let since = host.awayTime else { return "online" }
-    return "AWAY since \(TimeText.moment(since, now: now)) (\(reason(of: host)))"
+    presence(of: host, now: now) + (host.awayReason == .unspecified ? "" : " (\(reason(of: host)))")
+  }
+
+  private static func presence(of host: Host, now: Instant) -> String {
+    guard let since = host.awayTime else { return host.state == .away ? "AWAY" : "online" }
+    return "AWAY since \(TimeText.moment(since, now: now))"
   }
 
   static func table(_ hosts: [Host], wide: Bool) -> Table {
@@ -16,7 +20,7 @@ enum HostText {
     ]
     var table = Table(columns + (wide ? [.init("LABELS")] : []))
     for host in hosts {
-      let state = host.awayTime.map { "AWAY since \(TimeText.moment($0, now: now))" } ?? "online"
+      let state = presence(of: host, now: now)
       let workers = host.workers.prefix(3) + (host.workers.count > 3 ? ["…"] : [])
       let cells = [
         host.name, state + (host.maintenance == nil ? "" : ", \(maintenance(of: host))"),
@@ -31,6 +35,7 @@ enum HostText {
   static func lines(_ host: Host) -> [String] {
     let now = TimeText.now()
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "" }
+    let connection = host.connection ?? HostConnection()
     let fields = FieldLine.all([
       "state": state(of: host, now: now), "workers": host.workers.joined(separator: ", "),
       "running": "\(host.running)", "capacity": "\(host.capacity)",
@@ -38,6 +43,9 @@ enum HostText {
       "maintenance": maintenance(of: host), "note": host.maintenance?.note ?? "",
       "version": host.softwareVersion, "booted": moment(host.bootTime),
       "joined": moment(host.createTime), "expires": moment(host.expireTime),
+      "via": connection.launcher, "secret": connection.secret,
+      "served by": connection.workerSelector,
+      "options": connection.options.map { "\($0.key)=\($0.value)" }.joined(separator: ", "),
     ])
     return ["host \(host.name)"] + fields + host.work.map { "  " + line($0, now: now) }
   }
@@ -83,6 +91,10 @@ enum HostText {
     case .lost: "the worker stopped responding"
     case .silent:
       "the worker stopped responding while running \(NumberText.count(UInt64(host.running), "attempt"))"
+    case .unreachable where host.connectionTest?.error.isEmpty == false:
+      host.connectionTest?.error ?? ""
+    case .unreachable: "the connection is being tested"
+    case .noWorker: "no connected worker can serve the host"
     case .unspecified, .unrecognized: ""
     }
   }

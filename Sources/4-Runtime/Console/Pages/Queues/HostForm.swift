@@ -12,7 +12,7 @@ enum HostForm {
 
   static func make(_ visit: RequestContext) async throws -> Form {
     try visit.overCluster.requireForForm(.admin)
-    let (name, isNew) = (visit.input["edit"], visit.input["edit"].isEmpty)
+    let (name, isNew) = (visit.here.query["edit"], visit.here.query["edit"].isEmpty)
     let host: Host =
       isNew ? Host() : try await visit.read(Methods.HostService.getHost, GetHostRequest(host: name))
     let old = host.connection ?? HostConnection(launcher: "ssh")

@@ -27,7 +27,11 @@ enum HostPages {
       "Hosts",
       [
         .heading(
-          "Hosts", about: .text(counts.joined(separator: ", ")), actions: [OneOffForm.button(visit)]
+          "Hosts", about: .text(counts.joined(separator: ", ")),
+          actions: [
+            OneOffForm.button(visit),
+            visit.overCluster.button("Add SSH host…", HostForm.link, for: .admin),
+          ]
         ), tabs(.hosts),
         listing.box(example: "Search by name, or filter: state = ONLINE"),
         table(list.hosts, visit).html(
@@ -70,6 +74,7 @@ enum HostPages {
       ("Recent workers", workers.workers.isEmpty ? names(host.workers) : nil),
       ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
       ("Last boot", .time(host.bootTime)), ("First seen", .time(host.createTime)),
+      ("Launcher", host.connection.map { HTML.line(.text($0.launcher), .labels($0.options)) }),
       ("Will be removed", .time(host.expireTime)),
     ])
     let workerTable = try await WorkerPages.table(
@@ -84,7 +89,7 @@ enum HostPages {
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [
-            HostMaintenancePages.buttons(host, visit),
+            HostMaintenancePages.buttons(host, visit), HostForm.editButton(host, visit),
             IncidentPages.silenceButton(host: host.name, visit.overCluster),
             forgetButton(host, visit),
           ]),
@@ -167,8 +172,9 @@ enum HostPages {
   }
 
   private static func forgetButton(_ host: Host, _ visit: RequestContext) -> HTML {
-    guard host.state == .away, host.running == 0 else { return "" }
-    return visit.overCluster.button("Remove…", Link.host(host.name) / "forget")
+    guard host.state == .away || host.connection != nil, host.running == 0 else { return "" }
+    return visit.overCluster.button(
+      "Remove…", Link.host(host.name) / "forget", for: host.connection == nil ? .operator : .admin)
   }
 
   private static func names(_ workers: [String]) -> HTML {
@@ -177,6 +183,7 @@ enum HostPages {
   }
 
   private static func state(of host: Host) -> HTML {
+    if host.awayReason == .noWorker { return Badge.html("AWAY", .warning) }
     guard let since = host.awayTime else { return Badge.html("ONLINE", .done) }
     return Badge.html("AWAY", .warning) + " since \(HTML.time(since))"
   }
@@ -186,6 +193,10 @@ enum HostPages {
     case .disconnected: "The worker was stopped."
     case .lost: "The worker stopped responding."
     case .silent: "The worker stopped responding while running \(host.running.of("attempt"))."
+    case .unreachable where host.connectionTest?.error.isEmpty == false:
+      .text(host.connectionTest?.error ?? "")
+    case .unreachable: "The connection is being tested."
+    case .noWorker: "No connected worker can serve the host."
     case .unspecified, .unrecognized: ""
     }
   }

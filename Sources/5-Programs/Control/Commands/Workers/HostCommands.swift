@@ -4,8 +4,11 @@ internal import Units
 
 struct HostCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "host", abstract: "Manage the hosts on which workers run.",
-    subcommands: [HostList.self, HostGet.self, HostDrain.self, HostResume.self, HostForget.self],
+    commandName: "host", abstract: "Manage the hosts on which jobs run.",
+    subcommands: [
+      HostList.self, HostGet.self, HostDrain.self, HostResume.self, HostAdd.self, HostUpdate.self,
+      HostApply.self, HostExport.self, HostImport.self, HostForget.self,
+    ],
     defaultSubcommand: HostList.self,
     aliases: ["hosts"])
 }
@@ -102,7 +105,7 @@ struct HostGet: ClusterCommand {
 struct HostForget: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "forget",
-    abstract: "Forget a host that is away.",
+    abstract: "Forget a host that is away, or remove an SSH host.",
     discussion: """
       Removes the host from the host list and from runs on multiple hosts. Its executions are \
       kept, and it reappears if one of its workers reconnects.
@@ -110,7 +113,7 @@ struct HostForget: ClusterCommand {
       Examples:
         clusterctl host forget db1
         clusterctl host list --state away -o name | xargs -n1 clusterctl host forget
-      """)
+      """, aliases: ["remove"])
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the host.", completion: Completion.hosts) var host: String
