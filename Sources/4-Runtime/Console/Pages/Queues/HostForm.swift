@@ -39,7 +39,7 @@ enum HostForm {
         launcher: values.text("connection.launcher"),
         options: try values.labels("connection.options"),
         secret: values.text("connection.secret"),
-        workerSelector: FilterText.hostSelector(values.text("connection.worker_selector")))
+        workerSelector: HostSelector.text([values.text("connection.worker_selector")]))
       return AddHostRequest(
         host: values.text("host"), labels: try values.labels("labels"), connection: connection,
         replace: !isNew)

@@ -18,7 +18,7 @@ struct AnsibleInventory {
   init(_ text: Bytes, file: String) throws(Problem) {
     let hint = "pass the standard output of 'ansible-inventory --list', without --yaml or --export"
     let tree: JSON
-    do { tree = try JSON(parsing: text) } catch {
+    do { tree = try JSON(parsing: JSONComments.strict(text)) } catch {
       throw Problem("\(file), line \(error.line): invalid JSON", hint: hint, status: .data)
     }
     let groups = tree.objectMembers?.filter { $0.key != "_meta" } ?? []

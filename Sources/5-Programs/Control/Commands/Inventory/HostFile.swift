@@ -25,6 +25,7 @@ enum HostFile {
         guard let name = try entry["name"]?.scalar() else { throw entry.problem("name is missing") }
         guard names.insert(name).inserted else { throw entry.problem("'\(name)' is listed twice") }
         if connection.launcher.isEmpty { connection.launcher = "ssh" }
+        connection.workerSelector = HostSelector.text([connection.workerSelector])
         var host = AddHostRequest(host: name, connection: connection)
         for label in try entry["labels"]?.members() ?? [] {
           host.labels.append(Label(label.key, try label.scalar()))

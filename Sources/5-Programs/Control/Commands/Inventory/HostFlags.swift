@@ -20,10 +20,7 @@ struct HostFlags: ParsableArguments {
     connection.launcher = via ?? connection.launcher
     connection.secret = secret ?? connection.secret
     connection.options = connection.options.setting(try Self.pairs(with, "--with"))
-    if let workers {
-      connection.workerSelector =
-        workers.isEmpty ? "" : try PlacementFlags.selector([workers], "workers")
-    }
+    if let workers { connection.workerSelector = HostSelector.text([workers]) }
     host.labels = host.labels.setting(try Self.pairs(label, "--label"))
     host.connection = connection
     return host
