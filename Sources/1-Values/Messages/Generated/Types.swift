@@ -1179,7 +1179,8 @@ public struct JobHealth: WireMessage {
     /// `detail` is NO_RUN, UNFINISHED or CANCELLED.
     case successMissing
     /// STALE: a stop without an end has lasted too long. `detail` is SCHEDULE_PAUSED, SCHEDULE_DISABLED,
-    /// JOB_DISABLED, MODULE_DISABLED, QUEUE_PAUSED or FROZEN, and `subject` names what has to be resumed.
+    /// JOB_DISABLED, MODULE_DISABLED, QUEUE_PAUSED, HOST_DRAINED or FROZEN, and `subject` names what has to
+    /// be resumed.
     case stopped
     /// STALE: the job is paused although nobody asked for that. If `detail` is FAILURE, a failed run has
     /// paused the schedule `subject`. If it is IMPORT, the job has replaced the working job `subject`.
