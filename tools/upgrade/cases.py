@@ -767,6 +767,8 @@ HOSTS: list[Case] = [
     ("HostService.DrainHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("HostService.ResumeHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
+    ("HostService.AddHost", "|UNIMPLEMENTED", {"host": "added-~", "connection": {"launcher": "none"}}),
+    ("HostService.ForgetHost", "|NOT_FOUND|UNIMPLEMENTED", {"host": "added-~"}),
     ("ExecutionService.RunCommand", "|UNIMPLEMENTED", {
         "command": "true", "placement": {"required": "host = nowhere"}, "target": {"mode": "ALL"}}),
 ]

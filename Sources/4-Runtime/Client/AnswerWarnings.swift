@@ -16,6 +16,7 @@ extension WireMessage {
     case let answer as DeleteSecretResponse: answer.warnings
     case let answer as RotateSecretKeyResponse: answer.warnings
     case let answer as ForgetHostResponse: answer.warnings
+    case let answer as AddHostResponse: answer.warnings
     case let answer as EnqueueResponse: answer.warnings
     case let answer as ApplyModuleResponse: answer.warnings
     case let answer as FollowExecutionResponse: answer.warnings

@@ -10,6 +10,7 @@ struct HostService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.HostService
+    context.registerWrite(&router, Method.addHost, .addHost)
     context.registerRead(&router, Method.listHosts, .listHosts)
     context.registerRead(&router, Method.getHost, .getHost)
     context.registerWrite(&router, Method.drainHost, .drainHost)

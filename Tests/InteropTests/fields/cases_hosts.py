@@ -63,3 +63,20 @@ method(
     },
     then=lambda w, _: w.execution(),
 )
+
+ADDED = "StateMachineTests/AddedHostTests.swift:"
+method(
+    "AddHost",
+    lambda w: {"host": w.name, "connection": {"launcher": "none"}},
+    {
+        "host": Acts(),
+        "labels": Acts({"role": "web"}),
+        "connection.launcher": Acts(),
+        "connection.options": Acts({"user": "deploy"}),
+        "connection.secret": Tested(ADDED + "leaseCarriesTheConnectionAndSurvivesARestart"),
+        "connection.worker_selector": Acts("zone = inner"),
+        "replace": Tested(ADDED + "resultOfAReplacedTestIsIgnored"),
+        "validate_only": Acts(True),
+    },
+    then=lambda w, _: w.api("ListHosts", filter=f'name = "{w.name}"').get("hosts"),
+)

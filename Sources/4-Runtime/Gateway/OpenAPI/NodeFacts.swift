@@ -20,6 +20,7 @@ enum NodeFacts {
     "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],
     "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
+    "AddHostRequest": ["host", "connection"], "HostConnection": ["launcher"],
     "ResolveSecretsRequest": ["execution"], "RunCommandRequest": ["command"],
     "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
     "AcknowledgeIncidentRequest": ["incident"],

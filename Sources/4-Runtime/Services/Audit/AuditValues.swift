@@ -24,6 +24,7 @@ struct AuditValues: Sendable {
   static func requestType(of kind: CommandKind) -> (any WireMessage.Type)? {
     switch kind {
     case .executeJob: ExecuteJobRequest.self
+    case .addHost: AddHostRequest.self
     case .runCommand: RunCommandRequest.self
     case .triggerSchedule: TriggerScheduleRequest.self
     case .requeue: RequeueExecutionsRequest.self

@@ -53,7 +53,7 @@ extension Job {
 
   private var targetWarnings: [Warning] {
     guard let target else { return [] }
-    return target.ignoredFieldWarnings.map {
+    return (target.ignoredFieldWarnings + target.warnings(forLauncher: launcher)).map {
       Warning(.fieldWithoutEffect, about: "target", message: $0)
     }
       + target.fieldsWithoutWaves.map {

@@ -14,6 +14,17 @@ extension HostRefusal {
       on host '\(name)': find them with 'clusterctl execution list --host \(name) --state \
       running', and end them with 'clusterctl execution abandon'
       """
+    case .alreadyAdded:
+      "host '\(name)' already exists with other settings: change it with 'clusterctl host update'"
+    case .destinationInUse:
+      "cannot change the address, account or secret of host '\(name)' while attempts run there, because "
+        + "they could no longer be stopped: drain the host first"
+    case .hasOwnWorker:
+      "host '\(name)' has its own worker: use another name, or stop the worker and forget the host"
+    case .adminOnlyKey:
+      "secret '\(name)' cannot be both admin-only and the key of a host: use --no-jobs instead"
+    case .keyInUse:
+      "the secret is the key of host '\(name)': give that host another key, or forget it first"
     case .notRunning:
       """
       execution \(name) has no running attempt to abandon: to end it, use 'clusterctl execution \

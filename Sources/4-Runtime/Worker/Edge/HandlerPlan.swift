@@ -219,7 +219,9 @@ struct HandlerPlan: Sendable {
     set("CARILLON_PARENT", lease.parent)
     set("CARILLON_RUN", lease.run)
     set("CARILLON_STEP", lease.step)
-    set(Lease.hostVariable, options.labels.hostLabel)
+    // Only the cluster can set this variable, which it does for a command on another host.
+    let named = launch.environment.last { $0.key == Lease.hostVariable }?.value
+    set(Lease.hostVariable, named ?? options.labels.hostLabel)
     for variable in lease.partVariables { variables[variable.key] = variable.value }
     if !lease.children.isEmpty {
       set("CARILLON_CHILDREN", input + "/children")

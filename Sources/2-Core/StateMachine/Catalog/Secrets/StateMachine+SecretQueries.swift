@@ -29,6 +29,9 @@ extension StateMachine {
     for issuer in access.trustedIssuers where issuer.clientSecretName == name {
       users.append(("issuer \(issuer.name)", false))
     }
+    for host in hosts.added.all where host.connection.secret == name {
+      users.append(("host \(host.name)", false))
+    }
     for module in modules.modules {
       for route in module.routes where route.secret == name {
         let refusal = refusal(ofSecret: name, module: module.name, isJob: false)

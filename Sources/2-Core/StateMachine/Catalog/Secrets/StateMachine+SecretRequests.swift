@@ -39,6 +39,10 @@ extension StateMachine {
       throw .notFound(.secret, name: given.name)
     }
     try merge(given, into: &secret, mask: request.updateMask)
+    if hosts.added.all.contains(where: { $0.connection.secret == secret.name }) {
+      if secret.definition.adminOnly { throw .host(HostRefusal(.adminOnlyKey, secret.name)) }
+      sessions.placementsChanged()
+    }
     if secret.encoded() != secrets.resources[index].encoded(), !request.validateOnly {
       let channels = noticeState.channels.all.filter { $0.message.urlSecret == secret.name }.map(
         \.name)
@@ -59,6 +63,9 @@ extension StateMachine {
     let index = try secrets.resources.find(
       request.secret, field: "secret", expecting: request.expectedVersion)
     let name = secrets.resources[index].name
+    if let host = hosts.added.all.first(where: { $0.connection.secret == name }) {
+      throw .host(HostRefusal(.keyInUse, host.name))
+    }
     if let run = oldestRun(pinningSecret: name) {
       throw .flow(FlowRefusal(.secretPinned, names: [name, run.text]))
     }

@@ -42,7 +42,8 @@ extension StateMachine {
     }
     let job = jobs[version: executions[slot].version].definition
     let step = job.commandStep(of: executions[slot].options)
-    let indexes = try secretIndexes(request.names, for: job, step)
+    let key = hosts.added[executions[slot].addedHost]?.connection.secret ?? ""
+    let indexes = try secretIndexes(request.names, for: job, step, hostKey: key)
     for index in indexes {
       try checkAdminOnly(
         secrets.resources[index].definition, for: slot, worker: sessions[position].principal)
@@ -70,19 +71,26 @@ extension StateMachine {
     return answer(output) { response.encoded() }
   }
 
-  private func secretIndexes(_ names: [String], for job: JobDefinition, _ step: FlowStep?)
+  private func secretIndexes(
+    _ names: [String], for job: JobDefinition, _ step: FlowStep?, hostKey: String
+  )
     throws(Refusal) -> [Int]
   {
-    guard names.count <= LaunchCheck.maxSecrets else {
+    let keys = hostKey.isEmpty ? [] : [hostKey]
+    guard names.count <= LaunchCheck.maxSecrets + keys.count else {
       throw .tooMany("names", count: names.count, maximum: LaunchCheck.maxSecrets)
     }
     let declared = (step?.secrets(over: job.message.secrets) ?? job.policy.secrets).map(\.name)
     var indexes: [Int] = []
-    for name in names.isEmpty ? declared : names {
-      guard declared.contains(name) else {
+    for name in names.isEmpty ? declared + keys : names {
+      guard declared.contains(name) || keys.contains(name) else {
         throw .secret(SecretRefusal(.notOfJob, name.prefix(bytes: Names.maximum)))
       }
-      if let refusal = refusal(ofSecret: name, module: job.module, isJob: true) { throw refusal }
+      if declared.contains(name),
+        let refusal = refusal(ofSecret: name, module: job.module, isJob: true)
+      {
+        throw refusal
+      }
       if let index = secrets.resources.index(named: name), !indexes.contains(index) {
         indexes.append(index)
       }

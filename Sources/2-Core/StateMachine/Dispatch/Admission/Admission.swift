@@ -111,6 +111,7 @@ enum Admission {
       || machine.executions[slot].placement != nil || machine.sessions[index].availability != .open
     {
       return canRun(kind(of: slot, in: machine), at: index, in: machine)
+        || machine.addedHost(for: slot, at: index) != nil
     }
     // Reading individual fields avoids copying the session and the definition.
     let queues = machine.sessions[index].queues
@@ -200,6 +201,14 @@ enum Admission {
   /// `work`.
   static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
     let kind = kind(of: slot, in: machine)
+    let hasStandIn =
+      !machine.hosts.added.all.isEmpty
+      && machine.standIns(for: kind).contains {
+        work += 1
+        return $0.requestsWork && $0.isOpen(to: kind) && machine.mayRun(kind, on: $0)
+          && permits(machine.access.rights(of: $0.principal), slot, in: machine)
+      }
+    if hasStandIn { return true }
     return machine.sessions.candidates(for: kind.requirements).contains { index in
       work += 1 + machine.sessions[index].handlers.count / 4
       return machine.sessions[index].requestsWork && canRun(kind, at: index, in: machine)
@@ -212,8 +221,7 @@ enum Admission {
     let kind = kind(of: slot, in: machine)
     let queue = machine.queues[kind.queue].name
     var workers = Workers()
-    for index in machine.sessions.candidates(for: kind.requirements) {
-      let session = machine.sessions[index]
+    for session in machine.workers(for: kind) {
       guard session.silentSince == nil, session.runs(kind, from: queue),
         kind.requirements?.gap(of: session, at: machine.version) == nil
       else { continue }
@@ -225,7 +233,9 @@ enum Admission {
         workers.forbidden.append(session)
       } else if session.isDraining || !session.isOpen(to: kind) {
         workers.draining.append(session)
-      } else if session.room > 0, !meetsSuspect(slot, at: index, in: machine) {
+      } else if session.room > 0,
+        !machine.executions[slot].isSuspect || !machine.sessions.suspects.hasSuspect(on: session.id)
+      {
         workers.free.append(session)
       } else {
         workers.busy.append(session)
@@ -274,7 +284,7 @@ extension SessionState {
   /// Whether the worker could run this kind of work, given free capacity and permission.
   func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
     runs(kind, from: queue) && calls(kind.runtime, module: kind.module, handler: kind.handler)
-      && kind.requirements?.gap(of: self, at: version) == nil
+      && kind.requirements?.gap(of: self, at: version) == nil && (isStandIn || !kind.isHostTest)
   }
 
   /// Whether the worker can call a handler that needs `runtime`. A worker that lists the handler by

@@ -6,6 +6,7 @@ extension StateMachine {
   /// Returns the running executions that would be disturbed if the host stopped.
   func attempts(needing host: String) -> [Int32] {
     sessions(onHost: host).flatMap { sessions[$0].leases }.compactMap { executions.slot(of: $0) }
+      + attempts(onAddedHost: host)
   }
 
   /// Returns the runs that have begun on the host and have a step left that can run there. O(steps).

@@ -61,6 +61,7 @@ extension StateMachine {
       return false
     }
     set(nil, ofHost: name, &output)
+    requireTest(ofHost: name, &output)
     if old.until != nil, workers(onHost: name).contains(where: \.takesWork),
       silenceEnd(host: name) == nil
     {

@@ -55,7 +55,9 @@ extension StateMachine {
 
   /// Returns the host's workers or, if it has none, its last ones, which take no work.
   func workers(onHost name: String) -> [SessionState] {
-    let present = sessions(onHost: name).map { sessions[$0] }
+    let present =
+      sessions(onHost: name).map { sessions[$0] }
+      + (connectedHost(name).map { [$0.identity] } ?? [])
     return !present.isEmpty
       ? present
       : flows.departed[name].map { last in
@@ -73,7 +75,7 @@ extension StateMachine {
   func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
     guard isServed(demand, by: own) else { return false }
     var names: Set = [Bytes(own[0].hostLabel.utf8)]
-    return !sessions.candidates(for: demand.kind.requirements).lazy.map { sessions[$0] }.contains {
+    return !workers(for: demand.kind).contains {
       $0.takesWork && mayRun(demand.kind, on: $0)
         && names.insert(Bytes($0.hostLabel.utf8)).inserted && names.count > demand.hosts
     }
@@ -83,7 +85,7 @@ extension StateMachine {
   func maintenance(stopping job: Int32, queue: Int32) -> HostMaintenance? {
     guard !hosts.maintenance.all.isEmpty else { return nil }
     let stranded = demands(ofJob: job, queue: queue).filter { demand in
-      !sessions.candidates(for: demand.kind.requirements).lazy.map { sessions[$0] }.contains {
+      !workers(for: demand.kind).contains {
         $0.takesWork && mayRun(demand.kind, on: $0)
       }
     }

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Why a host cannot be forgotten, or an attempt cannot be abandoned.
+/// Why a host cannot be added or forgotten, or an attempt cannot be abandoned.
 public struct HostRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
     /// The host `name` has a connected worker.
@@ -14,6 +14,15 @@ public struct HostRefusal: Hashable, Sendable {
     case otherAttempt = 4
     /// The cluster has not lost contact with the worker `name`.
     case workerInContact = 5
+    /// The host `name` has been added with other settings.
+    case alreadyAdded = 20
+    /// Attempts are running on the host `name`, and its new connection leads somewhere else.
+    case destinationInUse = 21
+    case hasOwnWorker = 22
+    /// The secret `name` cannot both be `admin_only` and a host's key.
+    case adminOnlyKey = 23
+    /// The secret is the key of the host `name`.
+    case keyInUse = 24
   }
 
   public let rule: Rule
@@ -40,6 +49,9 @@ public struct HostRefusal: Hashable, Sendable {
     switch rule {
     case .hostOnline, .notRunning, .workerInContact: (.failedPrecondition, .fieldInvalid)
     case .hostHasAttempts: (.failedPrecondition, .executionLive)
+    case .alreadyAdded: (.alreadyExists, .alreadyExists)
+    case .destinationInUse: (.failedPrecondition, .executionLive)
+    case .hasOwnWorker, .adminOnlyKey, .keyInUse: (.failedPrecondition, .fieldInvalid)
     case .otherAttempt: (.failedPrecondition, .versionMismatch)
     }
   }

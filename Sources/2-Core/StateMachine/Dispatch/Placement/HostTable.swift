@@ -11,6 +11,8 @@ struct HostTable: Sendable {
   private(set) var soonestExpiry: Instant?
   var maintenance = MaintenanceTable()
 
+  var added = AddedHostTable()
+
   static func key(_ name: String) -> UInt64 { Hash128(of: Bytes(name.utf8)).low }
 
   subscript(name: String) -> HostRecord? { records[HostTable.key(name)] }

@@ -10,12 +10,14 @@ private struct HostEntry {
 }
 
 extension StateMachine {
-  fileprivate static let maxNamesPerHost = 100
+  static let maxNamesPerHost = 100
 
   /// The hosts that `ListHosts` shows as AWAY, in no particular order. O(hosts + sessions).
   var absentHosts: [AlertReport.AbsentHost] {
     hostEntries().values.compactMap { host in
-      awayTime(of: host).map { AlertReport.AbsentHost(name: host.name, since: $0) }
+      awayTime(of: host).map {
+        AlertReport.AbsentHost(name: host.name, since: $0, isAdded: connectedHost(host.name) != nil)
+      }
     }
   }
 
@@ -33,8 +35,9 @@ extension StateMachine {
     var entries = hosts.records.compactMapValues { record in
       record.listing.map { HostEntry(name: $0.name, listing: $0) }
     }
-    for one in hosts.maintenance.all where entries[HostTable.key(one.host)] == nil {
-      entries[HostTable.key(one.host)] = HostEntry(name: one.host)
+    for name in hosts.maintenance.all.map(\.host) + hosts.added.all.map(\.name)
+    where entries[HostTable.key(name)] == nil {
+      entries[HostTable.key(name)] = HostEntry(name: name)
     }
     for index in sessions.sessions.indices {
       let name = sessions[index].hostLabel
@@ -48,18 +51,22 @@ extension StateMachine {
   }
 
   private func isOnline(_ host: HostEntry) -> Bool {
-    host.sessions.contains { sessions[$0].silentSince == nil }
+    connectedHost(host.name).map { awayReason(of: $0) == nil }
+      ?? host.sessions.contains { sessions[$0].silentSince == nil }
   }
 
   private func awayTime(of host: HostEntry) -> Instant? {
     guard !isOnline(host) else { return nil }
+    // If only the workers are missing, their hosts have the alert.
+    if let added = connectedHost(host.name) { return added.status.awaySince }
     return (host.sessions.map { sessions[$0].silentSince } + [host.listing?.left])
       .compactMap(\.self).max() ?? hosts.maintenance[host.name]?.start
   }
 
   /// Returns the host's current sessions or, if it has none, its last ones. The newest comes last.
   private func workers(of host: HostEntry) -> [SessionState] {
-    host.sessions.isEmpty ? flows.departed[host.name] : host.sessions.map { sessions[$0] }
+    (host.sessions.isEmpty ? flows.departed[host.name] : host.sessions.map { sessions[$0] })
+      + (connectedHost(host.name).map { [$0.identity] } ?? [])
   }
 
   private func message(of entry: HostEntry) -> Host {
@@ -81,6 +88,7 @@ extension StateMachine {
     host.labels = workers.last?.labels ?? []
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last
     host.createTime = entry.listing?.joined ?? workers.first?.opened
+    if let added = connectedHost(entry.name) { describe(added, in: &host) }
     host.maintenance = hosts.maintenance[entry.name]?.message
     host.drained =
       hosts.maintenance.availability(of: entry.name) == .closed
@@ -92,7 +100,10 @@ extension StateMachine {
     let name = request.host
     let entry = HostEntry(
       name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name))
-    guard entry.listing != nil || !entry.sessions.isEmpty || hosts.maintenance[name] != nil else {
+    guard
+      entry.listing != nil || !entry.sessions.isEmpty || hosts.maintenance[name] != nil
+        || hosts.added[name] != nil
+    else {
       return .refused(.notFound(.host, name: name))
     }
     var host = message(of: entry)

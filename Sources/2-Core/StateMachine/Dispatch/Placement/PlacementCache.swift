@@ -28,13 +28,18 @@ public struct PlacementCache: Sendable {
 
   /// The entries, indexed by the kind's slot.
   private var entries: [Entry] = []
-  private var validFor: (sessions: UInt64, version: UInt32) = (0, 0)
+  private var validFor: (UInt64, UInt32, UInt64, Instant?) = (0, 0, 0, nil)
 
   public init() {}
 
   /// Brings a kind's entry up to date, and returns whether any session can run that kind.
   mutating func prepare(_ kind: Int32, in machine: StateMachine) -> Bool {
-    let state = (machine.sessions.revision, machine.version)
+    // Stand-ins also depend on the workers' rights, and on which hosts are listed.
+    let hasStandIns = !machine.hosts.added.all.isEmpty
+    let state = (
+      machine.sessions.revision, machine.version, hasStandIns ? machine.access.revision : 0,
+      hasStandIns ? machine.hosts.soonestExpiry : nil
+    )
     if validFor != state { (entries, validFor) = ([], state) }
     while entries.count <= kind { entries.append(Entry()) }
     let serial = machine.jobs.ready[kind: kind].serial
@@ -49,6 +54,7 @@ public struct PlacementCache: Sendable {
           entry.others.indexes.append(index)
         }
       }
+      if hasStandIns { Self.addServers(of: name, to: &entry, in: machine) }
       // These kinds are short-lived, so the first session would otherwise get all their work.
       if name.ignoresWindows, name.requirements == nil {
         entry.others.position = Int(serial % UInt64(max(1, entry.others.indexes.count)))
@@ -57,6 +63,24 @@ public struct PlacementCache: Sendable {
     }
     return !entries[Int(kind)].others.indexes.isEmpty
       || !entries[Int(kind)].preferred.indexes.isEmpty
+  }
+
+  /// Adds the sessions that can run a kind on an added host.
+  private static func addServers(
+    of kind: ReadyIndex.KindName, to entry: inout Entry, in machine: StateMachine
+  ) {
+    let all = machine.addedHosts(for: kind)
+    guard !all.isEmpty else { return }
+    func servers(of hosts: [AddedHost]) -> [Int] {
+      machine.sessions.sessions.indices.filter { index in
+        hosts.contains { machine.standIn(index, running: kind, on: $0) != nil }
+      }
+    }
+    entry.preferred.indexes += servers(
+      of: all.filter { kind.requirements?.preferred?.matches($0.identity) == true })
+    entry.others.indexes += servers(of: all)
+    // Each host of a fleet run is a kind, and the first worker would otherwise serve all of them.
+    entry.others.position = Int(entry.serial % UInt64(max(1, entry.others.indexes.count)))
   }
 
   /// Returns the index of the next free session for a prepared kind.

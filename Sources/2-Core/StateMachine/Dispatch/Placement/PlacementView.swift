@@ -9,26 +9,27 @@ extension Rendering {
       return nil
     }
     let queue = machine.queues[kind.queue].name
-    var unable: (index: Int, gap: Requirements.Gap)?
-    var uninterested: Int?
-    for index in machine.sessions.candidates(for: requirements) {
-      let gap = requirements.gap(of: machine.sessions[index], at: machine.version)
-      guard gap != .labels, machine.sessions[index].silentSince == nil else { continue }
-      if !machine.sessions[index].runs(kind, from: queue) {
-        uninterested = uninterested ?? index
+    var unable: (session: SessionState, gap: Requirements.Gap)?
+    var hasUninterested = false
+    for session in machine.workers(for: kind) {
+      let gap = requirements.gap(of: session, at: machine.version)
+      guard gap != .labels, session.silentSince == nil else { continue }
+      if !session.runs(kind, from: queue), !session.isStandIn || gap == nil {
+        hasUninterested = true
       } else if let gap {
-        unable = unable ?? (index, gap)
+        unable = unable ?? (session, gap)
       } else {
         return nil
       }
     }
     let selectors = requirements.selectors.map { "'\($0.text)'" }.joined(separator: " and ")
     let nobody = selectors.isEmpty ? "no worker" : "no worker matching \(selectors)"
-    if let (index, gap) = unable {
-      let session = machine.sessions[index]
+    if let problem = problem(ofHostsFor: kind, in: machine) { return problem }
+    if let (session, gap) = unable {
+      if session.isStandIn { return "host '\(session.host)' \(words(forAddedHost: gap))" }
       return "\(nobody) can run this job: worker '\(session.name)' \(words(for: gap, of: session))"
     }
-    if uninterested != nil {
+    if hasUninterested {
       let what = requirements.isCommand ? kind.module : kind.handler
       return "\(nobody) serves queue '\(queue)'" + (what.isEmpty ? "" : " and runs '\(what)'")
     }
@@ -45,8 +46,8 @@ extension Rendering {
     let unknown = unknownHosts(in: kind, machine).first
     // Steps that run other jobs need only a matching host, whatever its workers serve.
     if let flow = machine.flowDefinition(of: job), !flow.steps.isEmpty, !flow.hasCommands,
-      machine.sessions.candidates(for: kind.requirements).contains(where: { index in
-        kind.requirements?.selectors.allSatisfy { $0.matches(machine.sessions[index]) } ?? true
+      machine.workers(for: kind).contains(where: { session in
+        kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
       })
     {
       return unknown

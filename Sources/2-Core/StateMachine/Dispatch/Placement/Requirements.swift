@@ -97,6 +97,7 @@ final class Requirements: Sendable, Hashable {
   func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
     guard version.follows(.workerCapabilities) else { return nil }
     for selector in selectors where !selector.matches(session) { return .labels }
+    if session.isStandIn, !isCommand { return .feature(.commands) }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
       if feature == .outputs, !version.follows(.wholeRuns) { continue }
@@ -109,6 +110,11 @@ final class Requirements: Sendable, Hashable {
     for name in parts.launchers where parts.hasBackground && version.follows(.launcherTraits) {
       let feature = LauncherName.feature(of: name, .background)
       if !features.hasBytes(of: feature) { return .background(launcher: name) }
+    }
+    if session.isStandIn, parts.hasBackground,
+      !features.hasBytes(of: WorkerFeature.keepBackground.rawValue)
+    {
+      return .feature(.keepBackground)
     }
     for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
       // A worker that declares no features decides for itself, as in earlier releases. The
@@ -129,7 +135,7 @@ final class Requirements: Sendable, Hashable {
 }
 
 extension [String] {
-  fileprivate func hasBytes(of text: String) -> Bool {
+  func hasBytes(of text: String) -> Bool {
     contains { $0.utf8.elementsEqual(text.utf8) }
   }
 }

@@ -57,6 +57,7 @@ extension StateMachine {
   func mayRun(_ kind: ReadyIndex.KindName, on session: SessionState) -> Bool {
     let queue = queues[kind.queue].name
     guard session.canRun(kind, from: queue, at: version) else { return false }
+    if session.isStandIn { return !addedHosts(for: kind, named: session.host).isEmpty }
     return !access.isOn
       || access.rights(of: session.principal).serves(
         queue: queue, module: kind.module, handler: kind.handler)

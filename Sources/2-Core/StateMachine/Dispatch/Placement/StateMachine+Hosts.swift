@@ -70,6 +70,7 @@ extension StateMachine {
   func knows(host name: String) -> Bool {
     hosts[name]?.listing != nil || !sessions(onHost: name).isEmpty || !flows.departed[name].isEmpty
       || hosts.maintenance[name] != nil
+      || hosts.added[name] != nil
   }
 
   mutating func forgetHost(
@@ -79,15 +80,20 @@ extension StateMachine {
     guard !name.isEmpty else { throw .required("host") }
     try Bounds.check(text: name, "host")
     let workers = sessions(onHost: name).map { sessions[$0] }
-    guard workers.allSatisfy({ $0.silentSince != nil }) else {
+    // A host that also has workers only loses its connection.
+    let stays = hosts.added[name] != nil && (!workers.isEmpty || hasOwnWorker(host: name))
+    guard stays || workers.allSatisfy({ $0.silentSince != nil }) else {
       throw .host(HostRefusal(.hostOnline, name))
     }
-    let running = workers.reduce(0) { $0 + $1.leases.count }
+    let running =
+      attempts(onAddedHost: name).count + (stays ? 0 : workers.reduce(0) { $0 + $1.leases.count })
     guard running == 0 else {
       throw .host(HostRefusal(.hostHasAttempts, name, number: UInt64(running)))
     }
     guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
+    removeAddedHost(name, &output)
+    if stays { return answer(output) { ForgetHostResponse().encoded() } }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
     if noticeState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
       // The finding would otherwise outlast the silence by minutes, and be announced.

@@ -181,6 +181,7 @@ struct QueueDepths {
       comparisonsLeft -= 1
       workers = machine.sessions.candidates(for: kind.requirements).map { machine.sessions[$0] }
     }
+    workers += machine.standIns(for: kind).lazy.filter(\.requestsWork).prefix(100)
     for worker in workers where !worker.isDraining && worker.isOpen(to: kind) {
       guard comparisonsLeft > 0 else { return nil }
       comparisonsLeft -= min(comparisonsLeft, 1 + worker.handlers.count)

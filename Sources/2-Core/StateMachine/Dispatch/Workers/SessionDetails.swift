@@ -97,7 +97,8 @@ extension StateMachine {
         || version.follows(.hostsOfAllAttempts)
           && (!sessions[index].host.isEmpty || sessions[index].hasNamedHost)
     else { return "" }
-    return sessions[index].hostLabel
+    return executions[slot].addedHost.isEmpty
+      ? sessions[index].hostLabel : executions[slot].addedHost
   }
 
   /// Returns the handler version that the worker of a running execution has reported.

@@ -32,6 +32,8 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var capabilities = Capabilities()
   public internal(set) var host = ""
   public internal(set) var process: UInt32 = 0
+  /// Whether this is a copy that represents an added host. It is not stored.
+  var isStandIn = false
   /// The executions that the session holds, in grant order. The list is rebuilt from the executions
   /// at load time.
   public internal(set) var leases: [RecordID] = []
@@ -158,6 +160,9 @@ struct SessionTable: Sendable {
     }
     revision += 1
   }
+
+  /// Call this when the hosts that the sessions can serve have changed.
+  mutating func placementsChanged() { revision += 1 }
 
   /// Returns session indexes in ascending order. They include every session that meets the
   /// requirements, and possibly others.

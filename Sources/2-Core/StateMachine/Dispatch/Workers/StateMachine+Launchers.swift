@@ -14,6 +14,8 @@ struct StopFailure: Hashable, Sendable {
 extension StateMachine {
   /// Always false before machine version 10, which added launchers.
   func usesLauncher(_ slot: Int32) -> Bool {
+    // A connection test leaves nothing to stop.
+    if !executions[slot].addedHost.isEmpty { return !isHostTest(slot) }
     let version = executions[slot].version
     guard !jobs[version: version].definition.policy.usesLauncher else { return true }
     guard jobs[version: version].definition.policy.hasStepLaunchers else { return false }
@@ -23,9 +25,12 @@ extension StateMachine {
 
   /// Returns a version of the job with the launcher, options and secrets that apply to this execution.
   func process(of slot: Int32, version: Int32) -> Job {
-    let job = jobs[version: version].definition.message
-    guard let flow = executions[slot].options.flow, flow.isCommandStep else { return job }
-    return job.running(step: flow.step)
+    var job = jobs[version: version].definition.message
+    if let flow = executions[slot].options.flow, flow.isCommandStep {
+      job = job.running(step: flow.step)
+    }
+    hosts.added[executions[slot].addedHost]?.connect(&job)
+    return job
   }
 
   @inline(never)
@@ -84,6 +89,7 @@ extension StateMachine {
       executions[slot].stopFailure = StopFailure(since: before?.since ?? time, error: error)
       putLive(slot, &output)
       output.leaderEffects.append(.changed(execution: lease.execution))
+      if before == nil { doubtHost(of: slot, &output) }
       if before == nil { checkSoon(executions[slot].job, &output) }
     }
     return executions[slot].cancelling != nil

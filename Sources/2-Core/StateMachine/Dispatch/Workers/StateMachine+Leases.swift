@@ -42,6 +42,7 @@ extension StateMachine {
     if !mutations.contains(.reusesAttempts) || executions[slot].attempt == 0 {
       executions[slot].attempt &+= 1
     }
+    if !hosts.added.all.isEmpty { chooseHost(of: slot, at: index) }
     executions[slot].start(token, sessions[index].id, at: time, for: timeout)
     if !before.options.isEmpty { chargeShare(of: before) }
     removeWaiting(before)
@@ -102,10 +103,7 @@ extension StateMachine {
       grant.schedule = schedules[index].name
     }
     if jobs[version: version].describesProcess {
-      let step = executions[slot].options.flow.flatMap { $0.isCommandStep ? $0.step : nil }
-      grant.resource =
-        step.map { commandJob(ofStep: $0, version: version, on: grant.session).encoded() }
-        ?? jobs[version: version].definition.resource
+      grant.resource = commandJob(of: slot)?.encoded() ?? jobs[version: version].definition.resource
       grant.launchID = executions[slot].launch.map { Boxed($0.id) }
     }
     if let own = parameters(ofVersion: version) {
@@ -137,12 +135,13 @@ extension StateMachine {
     }
   }
 
-  private func commandJob(ofStep step: String, version: Int32, on session: RecordID) -> Job {
-    var job = jobs[version: version].definition.message.running(step: step)
+  /// Returns nil if the attempt runs its job's definition unchanged.
+  private func commandJob(of slot: Int32) -> Job? {
+    let remote = remoteHost(of: slot)
+    guard remote != nil || executions[slot].options.flow?.isCommandStep == true else { return nil }
+    var job = process(of: slot, version: executions[slot].version)
     // A worker of release 0.3.0 does not set the variable itself. `Lease.host` overrides this value.
-    if let index = sessions.index(of: session) {
-      job.environment.append(Label(Lease.hostVariable, sessions[index].hostLabel))
-    }
+    job.environment.append(Label(Lease.hostVariable, remote ?? hostLabel(of: slot)))
     return job
   }
 

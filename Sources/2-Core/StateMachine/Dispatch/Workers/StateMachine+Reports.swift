@@ -109,6 +109,9 @@ extension StateMachine {
       of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode,
       details: report.details)
     attempt.result = report.result
+    if !hosts.added.all.isEmpty, ["NOT_STARTED", "DISCONNECTED"].contains(report.details.reason) {
+      doubtHost(of: slot, &output)
+    }
     if executions[slot].cancelling != nil, !endedInTime(slot, as: report.outcome) {
       endCancelled(slot, attempt, &output)
       return result(of: report.execution)

@@ -35,6 +35,7 @@ extension StateMachine {
     guard sessions[index].traits(ofLauncher: launch.launcher).contains(trait.rawValue),
       trait == .stopAnywhere ? sessions[index].takesWork : sharesMachine(index, with: slot)
     else { return false }
+    if let host = hosts.added[executions[slot].addedHost] { return serves(sessions[index], host) }
     let job = jobs[version: executions[slot].version]
     let (module, handler) = (job.definition.module, job.definition.handler)
     let kind = ReadyIndex.KindName(

@@ -89,6 +89,7 @@ extension StateMachine {
         output.put(Keys.key(.queue, queues[slot].name), queues[slot].encoded())
       }
     case .flows: flows.correct(rewind, &output)
+    case .hostTests: hosts.added.correct(rewind, &output)
     case .windows: dropWindowPlans(&output)
     case .hosts: hosts.correct(rewind, &output)
     }

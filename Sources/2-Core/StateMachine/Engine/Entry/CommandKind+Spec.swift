@@ -57,6 +57,8 @@ extension CommandKind {
     case .drainWorker: Spec("DrainWorker", .operator, Worker.rules, .clusterWide)
     case .forgetHost: Spec("ForgetHost", .operator, ForgetHostResponse.rules, .clusterWide)
     case .claimSession: Spec("OpenSession", .worker, nil, [])
+    case .addHost:
+      Spec("AddHost", .admin, AddHostResponse.rules, [.grows, .clusterWide, .changesAccess])
     case .setCapabilities: Spec("OpenSession", .worker, nil, [])
 
     case .publishEvents:

@@ -215,6 +215,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case drainHost = 322
   case resumeHost = 323
 
+  // Hosts without a worker.
+  case addHost = 330
+
   // One-off commands.
   case runCommand = 361
 

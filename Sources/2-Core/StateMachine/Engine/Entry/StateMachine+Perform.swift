@@ -91,6 +91,7 @@ extension StateMachine {
     case .drainHost: try drainHost(command.request(), command, &output)
     case .resumeHost: try resumeHost(command.request(), &output)
     case .drainWorker: try drainWorker(command.request(), &output)
+    case .addHost: try addHost(command.request(), command, &output)
     case .claimSession: try claimSession(command, &output)
     case .setCapabilities: try setCapabilities(command.request(), command, &output)
 

@@ -5,7 +5,9 @@ public import Units
 enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
-    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts, suspects
+    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts,
+    suspects,
+    hostTests
 
   static let ordered = allCases
 }
@@ -65,6 +67,7 @@ extension StateMachine {
     case .queuePauses: queues.pauseEnds.first?.time
     case .hosts: min(hosts.soonestExpiry ?? .distantFuture, hosts.maintenance.soonest)
     case .suspects: sessions.suspects.ends.first?.when
+    case .hostTests: hosts.added.soonestTest
     }
   }
 
@@ -98,6 +101,7 @@ extension StateMachine {
         hosts.unlistExpired(at: time, &output)
         if hosts.maintenance.soonest <= time { advanceMaintenance(&output) }
       case .suspects: clearSuspects(&output)
+      case .hostTests: startDueHostTests(&output)
       }
     }
   }

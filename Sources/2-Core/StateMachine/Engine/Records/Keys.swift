@@ -179,6 +179,7 @@ public enum Keys {
     case flow = 0x51
     case flowProgress = 0x52
     case flowMember = 0x53
+    case addedHost = 0x54
     case finished = 0x80
     case creation = 0x81
     case payload = 0x82

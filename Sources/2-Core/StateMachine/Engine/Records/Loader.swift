@@ -157,6 +157,7 @@ extension StateMachine {
       case .host:
         guard let hash = key.number() else { return false }
         return machine.hosts.load(hash, value)
+      case .addedHost: return machine.hosts.added.load(value)
       case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
       case .flow:
         return machine.flows.load(kind, key, value)

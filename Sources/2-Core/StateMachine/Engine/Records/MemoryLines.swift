@@ -86,6 +86,7 @@ extension StateMachine {
       let chains = roots.all().sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
       lines.append("roots \(chains)")
     case .host: return hosts.memoryLines
+    case .addedHost: return hosts.added.memoryLines
     case .pool: return pools.memoryLines
     case .bucket: return gateLines
     case .throttleWindow: return dedupLines

@@ -104,12 +104,17 @@ extension StateMachine {
     case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
       return CommandScope([], subject: nil)
     case .setCapabilities: return CommandScope([], subject: nil)
-    case .forgetHost: return .cluster(try read(ForgetHostRequest.self).host)
     case .resumeHost: return .cluster(try read(ResumeHostRequest.self).host)
     case .drainHost:
       let request = try read(DrainHostRequest.self)
       return .cluster(
         request.host + (request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""))
+    case .addHost: return .cluster(try read(AddHostRequest.self).host)
+    case .forgetHost:
+      let name = try read(ForgetHostRequest.self).host
+      var whole = CommandScope.cluster(name)
+      if hosts.added[name] != nil { whole.items[0].role = .admin }
+      return whole
     case .drainWorker:
       let request = try read(DrainWorkerRequest.self)
       return .cluster(request.worker + (request.undo ? " undo=true" : ""))

@@ -56,11 +56,15 @@ extension AlertReport {
         nextStep: "Run 'clusterctl host resume \(AlertReport.argument(host.name))', "
           + "or drain the host again with --for or --permanent.", time: host.since)
     }
+    let remedy =
+      host.isAdded
+      ? "See why the connection fails with 'clusterctl host get \(host.name)'"
+      : "Start the host or its worker"
     return Alert(
       kind: .absentHost, subject: host.name,
       message: "The host has been away for \(AlertReport.text(now - host.since)).",
       nextStep: """
-        Start the host or its worker. If the host is permanently gone, remove it with \
+        \(remedy). If the host is permanently gone, remove it with \
         'clusterctl host forget \(AlertReport.argument(host.name))'.
         """, time: host.since)
   }

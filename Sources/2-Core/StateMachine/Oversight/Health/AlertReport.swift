@@ -9,6 +9,7 @@ public struct AlertReport: Sendable {
     public var since: Instant
     /// Whether the host is online, but in a maintenance that seems to be forgotten.
     var isDrained = false
+    var isAdded = false
   }
 
   public struct UnreachableRecipient: Sendable {

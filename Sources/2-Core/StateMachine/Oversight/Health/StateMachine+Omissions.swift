@@ -85,7 +85,9 @@ extension StateMachine {
       } else if live.options.isChild {
         // A step's placement applies to every run, so no run would cover a host that has returned
         // with other labels.
-        leftOut.removeAll { flows.departed[$0.text].isEmpty }
+        leftOut.removeAll {
+          flows.departed[$0.text].isEmpty && hosts.added[$0.text]?.status.awaySince == nil
+        }
       }
       leftOut += missing.subtracting(leftOut.map(\.name))
         .sorted { $0.lexicographicallyPrecedes($1) }

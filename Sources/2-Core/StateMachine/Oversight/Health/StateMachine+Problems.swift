@@ -64,13 +64,11 @@ extension StateMachine {
       // A cancelled flow blocks its schedule through the parts that have not stopped yet.
       let other = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
       let slot = other.flatMap(firstLiveSlot(under:))
-      let (blocking, session) = (
-        slot.map { executions[$0].id }, slot.map { executions[$0].session }
-      )
+      let blocking = slot.map { executions[$0].id }
       found.append(
         JobProblem(
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
-          count: misses.count, detail: misses.cause.name, host: host(ofSession: session ?? .none)))
+          count: misses.count, detail: misses.cause.name, host: slot.map(hostLabel(of:)) ?? ""))
     }
     if !version.follows(.watchdog), let limit = ownNotifyPolicy(of: job)?.successWithin,
       let since = successExpectedSince(of: job, within: limit, at: now)
@@ -118,7 +116,7 @@ extension StateMachine {
             step: step))
       }
       let session = live.phase == .running ? sessions.index(of: live.session) : nil
-      let host = session.map { sessions[$0].hostLabel } ?? ""
+      let host = remoteHost(of: slot) ?? hostLabel(of: slot)
       // A lost worker has stopped retrying a failed stop, so its loss is the problem to report, unless
       // another worker has taken over.
       let silentSince = session.flatMap { sessions[$0].silentSince }
@@ -131,7 +129,7 @@ extension StateMachine {
         found.append(
           JobProblem(
             reason: .workerLost, since: since, begins: since, grace: StateMachine.silenceGrace,
-            execution: live.id, step: step, host: host))
+            execution: live.id, step: step, host: self.host(ofSession: live.session)))
       }
       if let start = start(ofRun: live) {
         let limit = limits[live.job] ?? runLimit(of: live.job)

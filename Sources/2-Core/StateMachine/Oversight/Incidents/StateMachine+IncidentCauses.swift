@@ -51,8 +51,8 @@ extension StateMachine {
       return executions.slot(of: problem.execution).flatMap(missingWorkers(for:)) ?? own
     case .workerLost, .hostLeftOut: return problem.host.isEmpty ? own : host
     case .runningTooLong:
-      return begun.contains { $0.reason == .workerLost && $0.execution == problem.execution }
-        ? host : own
+      return begun.first { $0.reason == .workerLost && $0.execution == problem.execution }
+        .map { IncidentID(.hosts, $0.host) } ?? own
     case .lastRunFailed where problem.detail == "ATTEMPT_LOST":
       return isUnavailable(host: problem.host) || earlier.contains(host) ? host : own
     case .lastRunFailed where noticeState.watches[id].failure?.attempt == 0:
@@ -75,6 +75,8 @@ extension StateMachine {
 
   private func isUnavailable(host: String) -> Bool {
     !host.isEmpty && !sessions(onHost: host).contains { sessions[$0].takesWork }
+      && (hosts.maintenance[host] != nil
+        || connectedHost(host).map { awayReason(of: $0) != nil } ?? true)
   }
 
   /// Returns the incident of the absent workers that an execution waits for. Returns nil if workers are
@@ -89,8 +91,7 @@ extension StateMachine {
       (session.queues.isEmpty || session.queues.contains(queue))
         && selectors.allSatisfy { $0.matches(session) }
     }
-    let present = sessions.candidates(for: kind.requirements).map { sessions[$0] }.filter(
-      isSelected)
+    let present = Array(workers(for: kind)).filter(isSelected)
     let departed = flows.departed.sessionsIfFew.filter {
       isSelected($0) && hosts[$0.hostLabel]?.listing != nil
     }

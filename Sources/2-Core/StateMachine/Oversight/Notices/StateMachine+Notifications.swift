@@ -51,7 +51,7 @@ extension StateMachine {
   }
 
   func host(of attempt: AttemptRecord) -> String {
-    [host(ofSession: attempt.session), attempt.details.host].first { !$0.isEmpty } ?? attempt.worker
+    [attempt.details.host, host(ofSession: attempt.session)].first { !$0.isEmpty } ?? attempt.worker
   }
 
   mutating func report(

@@ -97,6 +97,12 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue != nil) { $0.launch = newValue.map(Boxed.init) } }
   }
 
+  /// The added host on which the attempt runs. It is empty for an attempt on its worker's own host.
+  var addedHost: String {
+    get { rare?.value.addedHost ?? "" }
+    set { change(isSet: !newValue.isEmpty) { $0.addedHost = newValue } }
+  }
+
   /// The hash of the job and the deduplication key, or zero if there is no key.
   var dedup = Hash128.zero
   var schedule = RecordID.none
@@ -135,6 +141,7 @@ struct LiveExecution: Sendable, Hashable {
     var stopFailure: StopFailure?
     var launch: Boxed<LaunchRecord>?
     var chain: [RecordID] = []
+    var addedHost = ""
     var requeuedFrom = RecordID.none
   }
 
@@ -219,7 +226,9 @@ struct LiveExecution: Sendable, Hashable {
         record.byte(cancelling?.rawValue ?? 0)
       } else {
         let marks: UInt8 = (cancelNote == nil ? 0 : 0x80) | (stopFailure == nil ? 0 : 0x40)
-        record.byte((cancelling?.rawValue ?? 0) | (launch == nil ? marks : marks | 0x20))
+        let remote: UInt8 = (launch == nil ? 0 : 0x20) | (addedHost.isEmpty ? 0 : 0x10)
+        record.byte((cancelling?.rawValue ?? 0) | marks | remote)
+        if !addedHost.isEmpty { record.text(addedHost) }
         launch?.write(to: &record)
         if let stopFailure {
           record.time(stopFailure.since)
@@ -297,7 +306,8 @@ struct LiveExecution: Sendable, Hashable {
       live.granted = live.created + record.duration()
       live.deadline = live.granted + record.duration()
       let cancelling = record.byte()
-      live.cancelling = CancelReason(rawValue: cancelling & 0x1F)
+      live.cancelling = CancelReason(rawValue: cancelling & 0x0F)
+      if cancelling & 0x10 != 0 { live.addedHost = record.text() }
       if cancelling & 0x20 != 0 { live.launch = .read(from: &record) }
       if cancelling & 0x40 != 0 {
         live.stopFailure = StopFailure(since: record.time(), error: record.text())

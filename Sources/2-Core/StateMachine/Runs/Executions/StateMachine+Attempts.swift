@@ -84,6 +84,7 @@ extension StateMachine {
     executions[slot].phase = .waiting
     executions[slot].token = .none
     executions[slot].session = .none
+    executions[slot].addedHost = ""
     executions[slot].cancelling = nil
     executions[slot].cancelNote = nil
     executions[slot].rejection = nil

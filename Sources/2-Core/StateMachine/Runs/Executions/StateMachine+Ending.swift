@@ -83,7 +83,10 @@ extension StateMachine {
     if before.schedule != .none, state.isFailure { pauseSchedule(ofFailed: before, state, &output) }
     noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, ended, &output) }
-    if jobs[job: before.job].deletion != .none { settleDeletion(of: before.job, &output) }
+    if jobs[job: before.job].deletion != .none {
+      noteHostTest(before, ended.last, &output)
+      settleDeletion(of: before.job, &output)
+    }
     if before.schedule != .none, !keepsClaims { finishRun(before, state, &output) }
   }
 

@@ -63,7 +63,9 @@ extension StateMachine {
   func warnings(about target: Target, of job: Int32) -> [String] {
     guard version.follows(.flows) else { return [] }
     let merged = target.over(flowDefinition(of: job)?.target)
-    return (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
+    let launcher = jobs[version: jobs[job: job].current].definition.message.launcher
+    return merged.warnings(forLauncher: launcher)
+      + (target.mode == .unspecified ? merged.ignoredFieldWarnings : [])
       + (version.follows(.runOptionWarnings) ? merged.fieldsWithoutWaves.map(\.warning) : [])
   }
 

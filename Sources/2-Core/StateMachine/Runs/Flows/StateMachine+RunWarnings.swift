@@ -72,4 +72,15 @@ extension Target {
     }
     return fields
   }
+
+  /// This is not an error, because one SSH address may lead to a different machine from each worker.
+  package func warnings(forLauncher launcher: String) -> [String] {
+    guard isSpread, launcher == "ssh" else { return [] }
+    return [
+      """
+      the target selects workers, and each of them repeats the command on the job's one SSH host. To \
+      run on many SSH hosts, add them with 'clusterctl host add' and remove the job's launcher
+      """
+    ]
+  }
 }

@@ -83,7 +83,7 @@ extension StateMachine {
       let index = options.memberIndex,
       options.siteOwner != .none || options.isCommandStep && options.itemNumber == 0
     else { return }
-    let (host, worker) = (sessions[session].hostLabel, sessions[session].name)
+    let (host, worker) = (hostLabel(of: slot), sessions[session].name)
     if options.boundHost.isEmpty, flows[options.siteOwner]?.progress.site.host.isEmpty == true {
       flows.update(options.siteOwner, &output) {
         ($0.site.host, $0.site.worker) = (host, $0.site.workspace == .none ? "" : worker)

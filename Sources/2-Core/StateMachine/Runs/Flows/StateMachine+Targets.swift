@@ -95,11 +95,15 @@ extension StateMachine {
       var host = hosts[name] ?? TargetHost(name: name)
       host.isAway = host.isAway && isAway
       host.isPreferred = host.isPreferred || kind.requirements?.preferred?.matches(session) == true
-      host.leases += session.leases.count
+      if !session.isStandIn { host.leases += session.leases.count }
       hosts[name] = host
     }
     for index in sessions.candidates(for: kind.requirements) {
       add(sessions[index], isAway: !sessions[index].takesWork)
+    }
+    for session in standIns(for: kind)
+    where session.silentSince ?? .distantFuture > time - target.hostAge {
+      add(session, isAway: !session.takesWork)
     }
     for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
       add(session, isAway: true)
@@ -116,7 +120,8 @@ extension StateMachine {
       + flows.departed.sessions(leftAfter: start).filter {
         !$0.isEphemeral && !$0.hostLabel.isEmpty
       }
-    let suitable = known.filter { isEligible($0, kind, version: search.version) }
+    let away = addedHosts(for: kind).filter { $0.status.awaySince != nil }.map(\.identity)
+    let suitable = (known + away).filter { isEligible($0, kind, version: search.version) }
     return Set(suitable.map { Bytes($0.hostLabel.utf8) })
   }
 
@@ -164,8 +169,8 @@ extension StateMachine {
       // Once the steps of a host have begun, each of them waits for the host separately.
       guard flows[child]?.source.isHostRun == true, !hasBegunFlow(child) else { return false }
       let kind = Admission.kind(of: slot, in: self)
-      return !sessions.candidates(for: kind.requirements).contains {
-        sessions[$0].takesWork && isEligible(sessions[$0], kind, version: executions[slot].version)
+      return !workers(for: kind).contains {
+        $0.takesWork && isEligible($0, kind, version: executions[slot].version)
       }
     }
     var work = 0

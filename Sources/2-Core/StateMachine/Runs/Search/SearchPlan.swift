@@ -229,7 +229,7 @@ extension StateMachine {
         queue: queues[executions[slot].queue].name, at: time)
       if namesRunner, let index = sessions.index(of: executions[slot].session) {
         candidate.set(
-          Candidate.Runner(worker: sessions[index].name, host: sessions[index].hostLabel))
+          Candidate.Runner(worker: sessions[index].name, host: hostLabel(of: slot)))
       }
       if sparesBegunFlows { candidate.isSpared = isSparedByPurge(slot, known: &begun) }
       return candidate

@@ -1,0 +1,143 @@
+import Messages
+import Units
+
+/// A host that an admin has added, and that workers reach through a launcher (decision 0076).
+struct AddedHost: Sendable {
+  /// The features that work through a launcher.
+  static let features = [
+    WorkerFeature.commands, .launch, .secrets, .masking, .parameters, .outputs, .successExitCodes,
+    .keepBackground,
+  ].map(\.rawValue)
+
+  let definition: AddHostRequest
+  let workerSelector: LabelSelector?
+  /// The host as a worker without a session, for comparison with selectors and requirements.
+  let identity: SessionState
+  var status: Status
+
+  struct Status: Sendable {
+    var added: Instant
+    /// Nil once a test has succeeded, until one fails.
+    var awaySince: Instant?
+    var nextTest: Instant?
+    var lastTest: Instant?
+    /// The execution of the test in progress.
+    var test = RecordID.none
+    /// The error that a worker reported for the last test.
+    var error = ""
+  }
+
+  var name: String { definition.host }
+  var connection: HostConnection { definition.connection.orEmpty }
+
+  init(_ request: AddHostRequest, _ status: Status) throws(Refusal) {
+    let connection = request.connection.orEmpty
+    definition = AddHostRequest(host: request.host, labels: request.labels, connection: connection)
+    workerSelector = try LabelSelector(connection.workerSelector, "connection.worker_selector")
+    var session = SessionState()
+    (session.host, session.labels, session.isStandIn) = (request.host, request.labels, true)
+    let users = ["become", "user"].map(connection.options.value(of:)).filter { !$0.isEmpty }
+    session.capabilities = Capabilities(features: Self.features, users: Array(users.prefix(1)))
+    (identity, self.status) = (session, status)
+  }
+
+  /// The launcher's options. The key's variable has a reserved name, so no job can replace it.
+  var options: [Label] {
+    let needsName =
+      connection.launcher == "ssh" && !connection.options.contains { $0.key == "host" }
+    return connection.options + (needsName ? [Label("host", name)] : [])
+      + (connection.secret.isEmpty ? [] : [Label("key", Self.keyVariable)])
+  }
+
+  static let keyVariable = "CARILLON_LOGIN_KEY"
+
+  func connect(_ job: inout Job) {
+    // The host's options select the user. A lease's user would apply to the launcher's own process.
+    (job.launcher, job.launcherOptions, job.user) = (connection.launcher, options, "")
+    guard !connection.secret.isEmpty else { return }
+    job.secrets.append(SecretReference(name: connection.secret, delivery: .file(Self.keyVariable)))
+  }
+
+  /// The settings that decide where a launcher's `stop` looks for a command, and with which secret.
+  var destination: [Bytes] {
+    let own = options.filter {
+      connection.launcher != "ssh" || ["host", "port", "user", "become", "jump"].contains($0.key)
+    }
+    return ([connection.launcher, connection.secret] + own.flatMap { [$0.key, $0.value] }).map {
+      Bytes($0.utf8)
+    }
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.blob(definition.encoded())
+    for time in [status.added, status.awaySince, status.nextTest, status.lastTest] {
+      record.time(time ?? .epoch)
+    }
+    record.id(status.test)
+    record.text(status.error)
+    return record.bytes
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1, let request = try? AddHostRequest(decoding: record.blob()) else {
+      return nil
+    }
+    let added = record.time()
+    let times = (0..<3).map { _ in record.time() }.map { $0 == .epoch ? nil : $0 }
+    let status = Status(
+      added: added, awaySince: times[0], nextTest: times[1], lastTest: times[2], test: record.id(),
+      error: record.text())
+    guard !record.isDamaged, let host = try? AddedHost(request, status) else { return nil }
+    self = host
+  }
+}
+
+/// The added hosts, sorted by name.
+struct AddedHostTable: Sendable {
+  static let maxHosts = 2_000
+
+  private(set) var all: [AddedHost] = []
+  private(set) var soonestTest: Instant?
+
+  private func position(_ name: String) -> Int {
+    all.lowerBound { $0.name.utf8.lexicographicallyPrecedes(name.utf8) }
+  }
+
+  subscript(name: String) -> AddedHost? {
+    all[position(name)...].prefix(1).first { $0.name.utf8.elementsEqual(name.utf8) }
+  }
+
+  mutating func set(_ host: AddedHost?, named name: String, _ output: inout ApplyOutput) {
+    store(host, name)
+    let key = Keys.key(.addedHost, HostTable.key(name))
+    if let host { output.put(key, host.encoded()) } else { output.delete(key) }
+  }
+
+  mutating func load(_ value: Bytes) -> Bool {
+    guard let host = AddedHost(value) else { return false }
+    store(host, host.name)
+    return true
+  }
+
+  private mutating func store(_ host: AddedHost?, _ name: String) {
+    let (index, old) = (position(name), self[name])
+    all.replaceSubrange(index..<index + (old == nil ? 0 : 1), with: host.map { [$0] } ?? [])
+    guard old?.status.nextTest != host?.status.nextTest else { return }
+    soonestTest = all.lazy.compactMap(\.status.nextTest).min()
+  }
+
+  var memoryLines: [String] { all.map { "added host \($0.name) \(Hash128(of: $0.encoded()))" } }
+
+  mutating func correct(_ rewind: Rewind, _ output: inout ApplyOutput) {
+    for var host in all {
+      rewind.clamp(&host.status.added)
+      rewind.clamp(&host.status.awaySince)
+      rewind.clamp(&host.status.lastTest)
+      rewind.shift(&host.status.nextTest)
+      set(host, named: host.name, &output)
+    }
+  }
+}

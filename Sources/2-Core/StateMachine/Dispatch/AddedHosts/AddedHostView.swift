@@ -1,0 +1,73 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// Returns nil if the host can be reached.
+  func awayReason(of host: AddedHost) -> Host.AwayReason? {
+    let isServed = sessions.sessions.contains { $0.silentSince == nil && serves($0, host) }
+    return !isServed ? .noWorker : host.status.awaySince == nil ? nil : .unreachable
+  }
+
+  func describe(_ added: AddedHost, in host: inout Host) {
+    let servers = sessions.sessions.filter { $0.silentSince == nil && serves($0, added) }
+    host.workers = Array(Set(servers.map(\.name)).sorted().prefix(Self.maxNamesPerHost))
+    host.capacity = servers.reduce(host.capacity) { $0 &+ $1.capacity }
+    host.running &+= UInt32(clamping: attempts(onAddedHost: added.name).count)
+    host.awayReason = awayReason(of: added) ?? .unspecified
+    if servers.isEmpty { host.awayTime = nil }
+    (host.createTime, host.connection) = (added.status.added, added.connection)
+    host.connectionTest = ConnectionTest(
+      execution: Rendering.text(added.status.test), endTime: added.status.lastTest,
+      error: Rendering.problem(of: added, in: self) ?? "")
+  }
+}
+
+extension Rendering {
+  /// Explains why an added host cannot be used, or returns nil if it can.
+  static func problem(of host: AddedHost, in machine: StateMachine) -> String? {
+    guard let reason = machine.awayReason(of: host) else { return nil }
+    if reason == .noWorker {
+      let selector = host.workerSelector.map { ", match '\($0.text)'," } ?? ""
+      return """
+        no connected worker can serve host '\(host.name)': a worker of release 0.5.0 or later must \
+        offer the launcher '\(host.connection.launcher)'\(selector) and have an unrestricted worker role
+        """
+    }
+    guard host.status.lastTest != nil else {
+      return "the connection to host '\(host.name)' has not been tested yet"
+    }
+    let cause = host.status.error.isEmpty ? "the host did not respond in time" : host.status.error
+    return "the connection test of host '\(host.name)' failed: \(cause)"
+  }
+
+  /// Explains why no stand-in exists for the added hosts that a kind selects, if it selects any.
+  static func problem(ofHostsFor kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
+    if let host = machine.addedHosts(for: kind).first { return problem(of: host, in: machine) }
+    return machine.addedHosts(selectedBy: kind).first.map {
+      "host '\($0.name)' runs only jobs of the modules that may use secret '\($0.connection.secret)'"
+    }
+  }
+
+  static func words(forAddedHost gap: Requirements.Gap) -> String {
+    switch gap {
+    case .user(let user): "does not run commands as user '\(user)': see its options user and become"
+    case .launcher(let name):
+      "has its own launcher, so a job there cannot use the launcher '\(name)'"
+    case .feature(let feature) where feature != .commands:
+      "has no worker of its own, so it does not support the feature '\(feature.rawValue)'"
+    default: "has no worker of its own, so it runs only commands"
+    }
+  }
+
+  static func warnings(aboutAdding host: AddedHost, in machine: StateMachine) -> [String] {
+    var warnings: [String] = []
+    if let key = machine.secrets[host.connection.secret], !key.definition.noJobs {
+      warnings.append(
+        "a job that names secret '\(key.name)' can read the key: set it with --no-jobs")
+    }
+    if !machine.sessions(onHost: host.name).isEmpty {
+      warnings.append("host '\(host.name)' also has a worker, which counts as the same machine")
+    }
+    return warnings
+  }
+}

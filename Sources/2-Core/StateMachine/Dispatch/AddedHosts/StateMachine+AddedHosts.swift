@@ -1,0 +1,142 @@
+import Messages
+import Units
+
+extension ReadyIndex.KindName {
+  /// No request can define a command job with a handler, so a job cannot pose as a test.
+  var isHostTest: Bool {
+    requirements?.isCommand == true && module.isEmpty && handler == StateMachine.hostTestName
+  }
+}
+
+/// Adds hosts, and tests their connections. A test is a one-off command, so it takes the same path as
+/// real work. Only tests decide whether a host is away, so no job can take a host out of service.
+extension StateMachine {
+  /// The handler and the queue of tests. With their own queue, a pause of other work does not stop them.
+  fileprivate static let hostTestName = "host-tests"
+  private static let maxHostTestsPerEntry = 20
+
+  mutating func addHost(
+    _ request: AddHostRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    try check(request)
+    if hasOwnWorker(host: request.host) { throw .host(HostRefusal(.hasOwnWorker, request.host)) }
+    let old = hosts.added[request.host]
+    var host = try AddedHost(request, old?.status ?? .init(added: time, awaySince: time))
+    if let old, old.encoded() != host.encoded() {
+      guard request.replace else { throw .host(HostRefusal(.alreadyAdded, host.name)) }
+      guard old.destination == host.destination || attempts(onAddedHost: host.name).isEmpty else {
+        throw .host(HostRefusal(.destinationInUse, host.name))
+      }
+    } else if old == nil, hosts.added.all.count >= AddedHostTable.maxHosts {
+      throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
+    }
+    if !request.validateOnly { startTest(of: &host, principal: command.principal, &output) }
+    return answer(output) {
+      AddHostResponse(
+        testExecution: request.validateOnly ? "" : host.status.test.text,
+        warnings: Rendering.warnings(aboutAdding: host, in: self)
+      ).encoded()
+    }
+  }
+
+  private func check(_ request: AddHostRequest) throws(Refusal) {
+    if let refusal = Names.refuse(job: request.host, "host", at: version) { throw refusal }
+    try Bounds.check(labels: request.labels, "labels")
+    let connection = request.connection.orEmpty
+    guard !connection.launcher.isEmpty else { throw .required("connection.launcher") }
+    var job = Job(command: "true")
+    (job.launcher, job.launcherOptions) = (connection.launcher, connection.options)
+    try LauncherCheck.launcher(of: job, "connection.launcher")
+    try LauncherCheck.options(of: job, "connection.options")
+    if request.labels.contains(where: { $0.key == SessionState.hostKey }) {
+      throw .exclusive("labels.host", other: "host")
+    }
+    if connection.options.contains(where: { $0.key == "key" }) {
+      throw .exclusive("connection.options.key", other: "secret")
+    }
+    guard !connection.secret.isEmpty else { return }
+    if let refusal = Names.refuse(secret: connection.secret, "connection.secret") { throw refusal }
+    guard let secret = secrets[connection.secret] else {
+      throw .unknownReference("connection.secret", kind: .secret, name: connection.secret)
+    }
+    if secret.definition.adminOnly { throw .host(HostRefusal(.adminOnlyKey, secret.name)) }
+  }
+
+  mutating func removeAddedHost(_ name: String, _ output: inout ApplyOutput) {
+    guard let host = hosts.added[name] else { return }
+    hosts.added.set(nil, named: name, &output)
+    sessions.placementsChanged()
+    if let slot = executions.slot(of: host.status.test) { cancel(slot, .requested, &output) }
+  }
+
+  // MARK: Tests
+
+  func isHostTest(_ slot: Int32) -> Bool { Admission.kind(of: slot, in: self).isHostTest }
+
+  /// Stores the host with a test. A test that has already started is replaced, as its options may be old.
+  private mutating func startTest(
+    of host: inout AddedHost, principal: String = "", _ output: inout ApplyOutput
+  ) {
+    if executions.slot(of: host.status.test).map({ executions[$0].phase }) != .waiting {
+      let id = entry.nextID()
+      var job = Job(name: OneOffJob.name(for: id), handler: Self.hostTestName)
+      (job.command, job.queue, job.priority) = ("true", Self.hostTestName, 1)
+      job.timeouts = Timeouts(attempt: .minutes(2), startWithin: Self.oneOffStartLimit)
+      job.retry = RetryPolicy(onLost: .fail)
+      var new = NewExecution(
+        job: create(JobDefinition(job, at: version), oneOff: id, principal: principal, &output))
+      (new.origin, new.principal, new.placement) = (.manual, principal, .on(host: host.name))
+      host.status.test = createExecution(new, &output)
+    }
+    host.status.nextTest = nil
+    hosts.added.set(host, named: host.name, &output)
+    sessions.placementsChanged()
+  }
+
+  mutating func startDueHostTests(_ output: inout ApplyOutput) {
+    guard let soonest = hosts.added.soonestTest, soonest <= time else { return }
+    let due = hosts.added.all.filter { $0.status.nextTest ?? .distantFuture <= time }
+    for var host in due.prefix(Self.maxHostTestsPerEntry) where entry.room > 2 * Self.margin {
+      startTest(of: &host, &output)
+    }
+  }
+
+  /// Holds back a host's work until a test shows that the host has returned from its maintenance.
+  mutating func requireTest(ofHost name: String, _ output: inout ApplyOutput) {
+    guard var host = connectedHost(name) else { return }
+    if host.status.awaySince == nil { (host.status.awaySince, host.status.lastTest) = (time, nil) }
+    host.status.nextTest = time
+    hosts.added.set(host, named: name, &output)
+  }
+
+  /// Call this when a launcher has failed to start, follow or stop a running attempt.
+  mutating func doubtHost(of slot: Int32, _ output: inout ApplyOutput) {
+    guard var host = hosts.added[executions[slot].addedHost], host.status.test == .none,
+      host.status.nextTest == nil
+    else { return }
+    host.status.nextTest = time
+    hosts.added.set(host, named: host.name, &output)
+  }
+
+  /// Records the result if the execution was a host's current test. A test that was cancelled or lost
+  /// says nothing about the host, and is repeated.
+  @inline(never)
+  mutating func noteHostTest(
+    _ execution: LiveExecution, _ last: AttemptRecord, _ output: inout ApplyOutput
+  ) {
+    guard var host = execution.placement?.required?.onlyHost.flatMap({ hosts.added[$0] }),
+      host.status.test == execution.id
+    else { return }
+    host.status.test = .none
+    if [.completed, .failed, .timeout].contains(last.outcome) {
+      host.status.awaySince = last.outcome == .completed ? nil : host.status.awaySince ?? time
+      (host.status.lastTest, host.status.error) = (time, last.error.prefix(bytes: 1_000))
+    }
+    if last.outcome != .completed {
+      let pause = TimeSpan.milliseconds((time - (host.status.awaySince ?? time)).milliseconds / 4)
+      host.status.nextTest = time + min(max(pause, .seconds(10)), .minutes(15))
+    }
+    hosts.added.set(host, named: host.name, &output)
+    sessions.placementsChanged()
+  }
+}
