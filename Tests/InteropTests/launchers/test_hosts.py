@@ -37,6 +37,7 @@ class AddedHosts(unittest.TestCase):
         cluster = Cluster(1, "--workers", "0", key=True, programs=PREFIX / "bin")
         self.cluster = self.enterContext(cluster)
         cluster.start()
+        cluster.ctl("settings", "set", "kill_grace=1s")
         cluster.ctl("secret", "set", "key", "--no-jobs", stdin=(TOP / "fleet-client").read_text())
 
     def start_worker(self, name):
