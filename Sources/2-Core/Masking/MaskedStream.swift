@@ -7,7 +7,7 @@ public import Units
 /// another. A byte is released once all scanners have passed it.
 public struct MaskedStream: Sendable {
   /// The maximum number of bytes that are held back while waiting for more input.
-  public static let maxHeldBytes = RuleScanner.window
+  public static let maxHeldBytes = RuleScanner.window + MarkerWriter.maxTokenBytes
   /// The number of bytes that a scanner may look back.
   private static let context = 512
 
@@ -19,8 +19,7 @@ public struct MaskedStream: Sendable {
   private var commands = CommandLineScanner()
   private var keys = PrivateKeyScanner()
   private var rules = RuleScanner()
-  /// The number of asterisks in the marker at the end of the output so far.
-  private var stars = 0
+  private var writer = MarkerWriter()
   /// The number of bytes by which the output is shorter than the corresponding input.
   public private(set) var removedBytes: UInt64 = 0
 
@@ -61,9 +60,9 @@ public struct MaskedStream: Sendable {
   }
 
   private mutating func release(upTo end: Int) -> Bytes {
-    guard end > released else { return [] }
+    guard end > released || text.ending != .open else { return [] }
     var shown = Bytes()
-    let count = end - released
+    let count = max(0, end - released) + writer.token.count
     shown.reserveCapacity(count)
     text.hidden.sort { $0.lowerBound < $1.lowerBound }
     for range in text.hidden where range.lowerBound < end {
@@ -72,25 +71,20 @@ public struct MaskedStream: Sendable {
     }
     show(upTo: end, &shown)
     text.hidden.removeAll { $0.upperBound <= end }
-    removedBytes += UInt64(count - shown.count)
+    if text.ending != .open { writer.endToken(&shown) }
+    removedBytes += UInt64(count - shown.count - writer.token.count)
     return shown
   }
 
   private mutating func show(upTo end: Int, _ shown: inout Bytes) {
     guard end > released else { return }
-    shown += text.bytes[released..<end]
-    (released, stars) = (end, 0)
+    writer.show(text.bytes[released..<end], &shown)
+    released = end
   }
 
   private mutating func hide(upTo end: Int, _ shown: inout Bytes) {
     while released < end {
-      if text.bytes[released].isLineEnd {
-        shown.append(text.bytes[released])
-        stars = 0
-      } else if stars < Masker.marker.utf8.count {
-        shown.append(UInt8(ascii: "*"))
-        stars += 1
-      }
+      writer.add(text.bytes[released], isHidden: true, &shown)
       released += 1
     }
   }

@@ -14,7 +14,7 @@ import Units
     "ssh://git@host:22",
     "PGPASSWORD=«a&b;c,d'e» psql", "GET /?user=me&password=«hunter2»&x=1",
     "db_pass = '«two words»' ok",
-    "password: «hunter2»", #"{"apiKey": "«a\"b»", "n": 1}"#, #"{"password":«1234»,"n":1}"#,
+    "password: «hunter2»", #"{"apiKey": "«a\"b»", "n": 1}"#, #"got {"password":«1234»,"n":1}"#,
     #"{"text":"{\"password\":\"«a\\\"b»\"}"}"#, #"{"text":"password=«hunter2»"}"#,
     #":password => "«abc»""#,
     "tool --password «hunter2» -v", "GITHUB_TOKEN=«ghp_0123456789»",
@@ -75,6 +75,27 @@ import Units
   ])
   func badRules(rule: String, words: String) {
     #expect(MaskingRules.problem(of: rule)?.contains(words) == true)
+  }
+
+  /// The Python library's tests read this table too.
+  static let jsonLines = [
+    (#"{"reset_password": 12, "n": 1}"#, #"{"reset_password": "", "n": 1}"#),
+    (#"{"password":1234567,"pin":-147110.5}"#, #"{"password":"***","pin":"***"}"#),
+    (#"{"password":false,"a_pass":1,"n":2}"#, #"{"password":false,"a_pass":1,"n":2}"#),
+    (#"{"text":"Enter password:","n":1}"#, #"{"text":"Enter password:","n":1}"#),
+    (#"[{"text":"password='open"}]"#, #"[{"text":"password='***"}]"#),
+    (#"{"a":"x\nested","b":"\u4711!"}"#, #"{"a":"x***","b":"***!"}"#),
+    (#"{"a":"pin-12","b":[345]}"#, #"{"a":"***","*":["*"]}"#),
+    (#"  "password": 123456"#, #"  "password": "***""#),
+    (#"{"password": tr0ub:dor}"#, #"{"password": ***}"#),
+    (#"[12] pin-"a",b"#, #"[12] ***"#),
+  ]
+
+  @Test(arguments: jsonLines) func aLineOfJSONStaysValid(text: String, expected: String) {
+    let masker = Masker(secrets: [Bytes("4711".utf8), Bytes("nested".utf8)], rules: [#"pin-\S+"#])
+    for size in [1, 1_000] {
+      #expect(masker.mask("a\n\(text)\n\(text)") { size } == "a\n\(expected)\n\(expected)")
+    }
   }
 
   @Test func aCommandContinuesAfterABackslash() {

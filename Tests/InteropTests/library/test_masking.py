@@ -10,7 +10,7 @@ from urllib.parse import quote_plus
 from nodes import ROOT
 
 from carillon import api
-from carillon._masking import Masker, rules
+from carillon._masking import Masker, markers, rules
 
 
 def masker(*secrets, **policy):
@@ -34,6 +34,18 @@ class Masking(unittest.TestCase):
             self.check(raw or json.loads(plain))
         self.check("no -----BEGIN PRIVATE KEY-----" + "\n«text»" * 7 + "\ntext")
         self.check("password=hunter2", defaults=False)
+
+    def test_a_line_of_json_stays_valid(self):
+        source = (ROOT / "Tests/2-Core/MaskingTests/PatternTests.swift").read_text()
+        cases = re.findall(r'\(#"(.*)"#, #"(.*)"#\)', source.split("jsonLines")[1])
+        self.assertGreater(len(cases), 9)
+        hide = masker("4711", "nested", rules=[r"pin-\S+"]).text
+        for text, expected in cases:
+            self.assertEqual(hide(text), expected)
+        line = json.dumps({"a": ['é"\\\n', -1.5e30, None, {"": 10}]})
+        for end in range(len(line) + 1):
+            for start in range(2, end):
+                json.loads(markers.hide(line, [(start, end)]))
 
     def test_forms_of_a_secret(self):
         secret = "p'ä\"ss/w ord\\" * 9

@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 import json
-import re
 from collections.abc import Iterable
 from typing import Any
 
 from .. import api
 from .._values import encode
 from . import commands, patterns, rules, secrets
-
-_LINE = re.compile(r"[^\r\n]+")
+from .markers import LINE, hide
 
 
 class Masker:
@@ -32,15 +30,15 @@ class Masker:
             hidden += secrets.beginnings(self._forms, text)
         uses_defaults = self._policy.defaults or not self._policy.HasField("defaults")
         keys = keys or patterns.PrivateKeys()
-        for line in _LINE.finditer(text):
+        for line in LINE.finditer(text):
             found = rules.find(self._policy.rules, line[0])
             if uses_defaults:
                 found += [*patterns.find(line[0]), *commands.find(line[0]), *keys.find(line[0])]
             hidden += [(line.start() + start, line.start() + end) for start, end in found]
-        return _hide(text, hidden)
+        return hide(text, hidden)
 
     def secrets(self, text: str) -> str:
-        return _hide(text, secrets.find(self._forms, text))
+        return hide(text, secrets.find(self._forms, text))
 
     def json(self, data: bytes) -> bytes:
         """Masks secret values, but not patterns, and keeps the JSON valid."""
@@ -62,20 +60,3 @@ class Masker:
                 )
             return members
         return "***" if is_secret or self.secrets(written) != written else value
-
-
-def _hide(text: str, ranges: Iterable[tuple[int, int]]) -> str:
-    merged: list[list[int]] = []
-    for start, end in sorted(ranges):
-        if merged and start <= merged[-1][1]:
-            merged[-1][1] = max(merged[-1][1], end)
-        else:
-            merged.append([start, end])
-    parts, position = [], 0
-    for start, end in merged:
-        parts += [
-            text[position:start],
-            _LINE.sub(lambda line: "***"[: len(line[0])], text[start:end]),
-        ]
-        position = end
-    return "".join(parts) + text[position:]
