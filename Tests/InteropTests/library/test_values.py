@@ -4,7 +4,7 @@ import enum
 import functools
 import json
 import unittest
-from dataclasses import dataclass
+from dataclasses import dataclass, make_dataclass
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
 from fractions import Fraction
@@ -59,6 +59,32 @@ class Values(unittest.TestCase):
                 self.assertEqual(json.loads(_json.dumps(value)), plain)
                 found = carillon.convert(plain, cls)
                 self.assertEqual((found, type(found)), (value, type(value)))
+
+    def test_a_union_yields_the_type_that_was_sent_or_an_error(self):
+        cancel, ship = (make_dataclass(name, [("order", int)]) for name in ("Cancel", "Ship"))
+        refund = pydantic.create_model("Refund", order=int, amount=(int, 0))
+        for cls, value in [
+            (cancel | ship | refund, refund(order=7, amount=500)),
+            (refund | cancel, cancel(7)),
+            (list[cancel] | list[refund], [refund(order=7)]),
+            (cancel | dict[str, int], cancel(7)),
+            (datetime | date, NOON.date()),
+        ]:
+            self.assertEqual(carillon.convert(json.loads(_json.dumps(value)), cls), value)
+        self.assertEqual(carillon.convert({"order": 7, "new": 1}, refund | cancel), cancel(7))
+        with self.assertRaisesRegex(ValueError, "fits both Cancel and Ship"):
+            carillon.convert({"order": 7}, cancel | ship)
+
+    def test_a_secret_is_never_replaced_with_asterisks(self):
+        secret = pydantic.SecretStr
+        shown = Annotated[
+            secret, pydantic.PlainSerializer(secret.get_secret_value, when_used="json")
+        ]
+        login = pydantic.create_model("Login", keys=list[secret], shown=shown, note=str)
+        plain = {"keys": [], "shown": "a", "note": "*" * 10}
+        self.assertEqual(json.loads(_json.dumps(login(**plain))), plain)
+        with self.assertRaisesRegex(TypeError, "Login.keys.0 would arrive"):
+            _json.dumps([login(**plain | {"keys": ["b"]})])
 
     def test_an_optional_payload_may_be_missing(self):
         self.assertIsNone(carillon.convert({}, Tree | None, "payload"))

@@ -19,6 +19,8 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 _registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any] | None]] = {}
+# What pydantic writes instead of a secret.
+_STARS = "*" * 10
 _ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
 
 
@@ -61,12 +63,41 @@ def _plain(value: Any) -> Any:
     if _is_written_as_text(type(value)):
         return str(value)
     if hasattr(type(value), "model_dump"):
-        return value.model_dump(mode="json", by_alias=True)
+        return _plain_model(value)
     if dataclasses.is_dataclass(type(value)):
         return {one.name: _plain(getattr(value, one.name)) for one in dataclasses.fields(value)}
     raise TypeError(
         f"Object of type {type(value).__name__} is not supported: convert it, or call register_type"
     )
+
+
+def _plain_model(model: Any) -> Any:
+    plain = model.model_dump(mode="json", by_alias=True)
+    if _STARS in str(plain):
+        written = dict(_parts(plain))
+        for path, part in _parts(model):
+            if hasattr(part, "get_secret_value") and written.get(path) == _STARS:
+                raise TypeError(
+                    f"{type(model).__name__}{path} would arrive as {_STARS}: "
+                    "use a secret of the job, or give the field a serializer"
+                )
+    return plain
+
+
+def _parts(value: Any, path: str = "") -> abc.Iterator[tuple[str, Any]]:
+    """Yields a value and everything in it, each with the path that it has in JSON."""
+    yield path, value
+    if type(value) in _registered:
+        value = _plain(value)
+    elif hasattr(type(value), "model_dump"):
+        value = value.model_dump(by_alias=True)
+    elif dataclasses.is_dataclass(type(value)):
+        value = {one.name: getattr(value, one.name, None) for one in dataclasses.fields(value)}
+    if isinstance(value, (list, tuple, set, frozenset)):
+        value = dict(enumerate(value))
+    if isinstance(value, abc.Mapping):
+        for key, item in value.items():
+            yield from _parts(item, f"{path}.{getattr(key, 'value', key)}")
 
 
 def _is_written_as_text(cls: type) -> bool:
@@ -120,16 +151,40 @@ def _typed(value: Any, hint: Any, path: str) -> Any:
 def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
     if type(value) in hints:
         return value
-    problems = []
+    fits, problems = [], []
     for hint in hints:
         try:
             if hint is not type(None):
-                return convert(value, hint, path)
+                fits.append(convert(value, hint, path))
         except _Mismatch as error:
             problems.append(str(error))
+    if fits:
+        return fits[0] if len(fits) == 1 else _best_fit(value, fits, path)
     if path in ("payload", "config") and value == {} and type(None) in hints:
         return None  # A handler receives a missing payload or config as `{}`.
     raise _Mismatch("; ".join(problems))
+
+
+def _best_fit(value: Any, fits: list[Any], path: str) -> Any:
+    """Returns the conversion that drops the fewest members, and then adds the fewest."""
+    if not isinstance(value, (dict, list)):
+        return min(fits, key=lambda fit: _plain(fit) != value)
+    sent, parts = dict(_parts(value)).keys(), [dict(_parts(fit)) for fit in fits]
+    changes = [(len(sent - one.keys()), len(one.keys() - sent)) for one in parts]
+    best, *others = (one for one, change in zip(parts, changes) if change == min(changes))
+    for other in others:
+        for key, part in best.items():
+            first, second = type(part), type(other.get(key))
+            if first is not second and _is_record(first) and _is_record(second):
+                raise _Mismatch(
+                    f"{path}{key} fits both {first.__name__} and {second.__name__}: "
+                    "add a member with a Literal type that tells them apart"
+                )
+    return best[""]
+
+
+def _is_record(cls: type) -> bool:
+    return dataclasses.is_dataclass(cls) or hasattr(cls, "model_dump")
 
 
 def _instance(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
