@@ -5,13 +5,17 @@ public import Units
 /// built into the program, so that a worker needs only the runtime installed.
 public enum Launcher {
   /// The files that `compile` writes.
-  public static let compiledFiles = ["handler.mjs", "handler.mjs.map"]
+  public static func compiledFiles(of file: String) -> [String] {
+    file.hasSuffix(".py") ? ["bytecode"] : ["handler.mjs", "handler.mjs.map"]
+  }
+
   /// The exit status of `compile` and `check` for an error in the handler's source.
   public static let mistakeStatus: Int32 = 65
 
   /// A hash of the compiler, so that builds with different compilers do not use each other's
   /// output.
-  public static let compilerVersion = Hash128(of: Bytes(asset("compile.mjs").utf8))
+  public static let compilerVersion = Hash128(
+    of: Bytes((asset("compile.mjs") + asset("precompile.py")).utf8))
 
   /// Returns the name and contents of the file that declares the context's types.
   public static func types(of runtime: HandlerRuntime) -> (name: String, text: String) {
@@ -46,7 +50,9 @@ public enum Launcher {
     from folder: String
   ) -> [String] {
     let arguments = [root, function.file, function.name]
-    guard function.runtime != .python else { return python("\(folder)/launch.py") + arguments }
+    guard function.runtime != .python else {
+      return python("\(folder)/launch.py") + arguments + [compiled ?? ""]
+    }
     let node = ["/usr/bin/env", "node", "--enable-source-maps", "\(folder)/launch.mjs"]
     return node + arguments + [scratch + "/compiled", compiled].compactMap(\.self)
   }
@@ -55,6 +61,10 @@ public enum Launcher {
   public static func compile(
     _ file: String, in root: String, into folder: String
   ) throws(HostFiles.Failure) -> [String] {
+    if file.hasSuffix(".py") {
+      let script = asset("precompile.py")
+      return ["/usr/bin/env", "python3", "-ISBWignore", "-c", script, root, folder + "/bytecode"]
+    }
     try write(["compile.mjs"], into: folder)
     return ["/usr/bin/env", "node", "\(folder)/compile.mjs", "build", root, file, folder]
   }

@@ -1,6 +1,8 @@
 """What a function gets, what it may import, and how it ends; through `module run`."""
 
+import gzip
 import json
+import zipfile
 from concurrent.futures import ThreadPoolExecutor
 
 from modules import Case, ctl, manifest, write
@@ -9,6 +11,7 @@ from modules import Case, ctl, manifest, write
 class ContextTests(Case):
     FLAGS = ("--payload", '{"n": "ü"}', "--due", "2027-01-02T03:04:05Z")
     SEEN = {"payload": {"n": "ü"}, "config": {"a": 1}, "event": None, "attempt": 1, "job": "job"}
+    SEEN |= {"is_last_attempt": True}
 
     def check(self, end):
         self.assertEqual(end["result"].pop("due")[:19], "2027-01-02T03:04:05", end)
@@ -23,7 +26,8 @@ class ContextTests(Case):
             export default async function ({ payload, config, event, attempt, job, due, ...rest }: any) {
               rest.progress(Percent.Some, "half");
               rest.emit("a.b", [1], { key: "k", notBefore: due });
-              return { payload, config, event: event ?? null, attempt, job, due };
+              return { payload, config, event: event ?? null, attempt, job, due,
+                       is_last_attempt: rest.isLastAttempt };
             }
             """
         self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
@@ -33,7 +37,7 @@ class ContextTests(Case):
             async def go(c):
                 c.progress(40, "half")
                 c.emit("a.b", [1], key="k", not_before=c.due)
-                names = ("payload", "config", "event", "attempt", "job")
+                names = ("payload", "config", "event", "attempt", "job", "is_last_attempt")
                 return {name: getattr(c, name) for name in names} | {"due": c.due.isoformat()}
             """
         self.check(self.attempt("a.py#go", {"a.py": source}, *self.FLAGS, config={"a": 1}))
@@ -125,6 +129,30 @@ class ContextTests(Case):
           }"""
         end = self.attempt("a.mjs", {"a.mjs": source})
         self.assertEqual((len(end["result"]), end["log"].count("x" * 200)), (500_000, 2000))
+
+    def test_open_files_are_written_before_the_attempt_ends(self):
+        source = f"""
+            import gzip, os, threading, zipfile
+            os.chdir("{self.folder}")
+            files, archive = [open("a", "w"), gzip.open("b", "wt")], zipfile.ZipFile("c", "w")
+            threading.Thread(target=open(os.pipe()[0]).read).start()
+            def f(c):
+                archive.writestr("x", "paid")
+                for file in files: file.write("paid")
+            """
+        self.result("a.py#f", {"a.py": source})
+        self.assertEqual((self.folder / "a").read_text(), "paid")
+        self.assertEqual(gzip.decompress((self.folder / "b").read_bytes()), b"paid")
+        with zipfile.ZipFile(self.folder / "c") as archive:
+            self.assertEqual(archive.read("x"), b"paid")
+
+    def test_a_write_that_fails_after_the_return_fails_the_attempt(self):
+        for handler, source in {
+            "a.py#f": "file = open('/dev/full', 'w')\ndef f(c): file.write('paid')",
+            "a.cjs#f": "exports.f = () => require('fs').createWriteStream('/dev/full').write('paid')",
+        }.items():
+            end = self.attempt(handler, {handler.split("#")[0]: source})
+            self.assertIn("no space left", end["error"].lower())
 
     def test_node_starts_under_a_memory_limit_and_is_held_to_it(self):
         limit = {"resources": {"memoryBytes": 256 << 20}}
@@ -221,7 +249,8 @@ class ImportTests(Case):
                 with multiprocessing.get_context("spawn").Pool(1) as pool:
                     return pool.map(double, [1, 2])
             """
-        self.assertEqual(self.result("jobs/my-job.py#run", {"jobs/my-job.py": source}), [2, 4])
+        files = {"jobs/my-job.py": source, "carillon_handler.py": "1 / 0"}
+        self.assertEqual(self.result("jobs/my-job.py#run", files), [2, 4])
 
     def test_a_package_above_the_module_does_not_count(self):
         files = {

@@ -18,7 +18,9 @@ FILES = {
         import os, subprocess, sys, time
         loaded, pid = os.urandom(8).hex(), os.getpid()
         os.environ["IMPORTED"] = "yes"
-        open("imported", "w").close()
+        os.makedirs("imported/deep")
+        ledger = open("imported/ledger", "a")
+        ledger.write("head")
         def burn(seconds):
             while time.process_time() < seconds: pass
         def run(c):
@@ -29,7 +31,10 @@ FILES = {
         import { spawn } from "node:child_process";
         const loaded = Math.random(), sleep = (time) => new Promise((done) => setTimeout(done, time));
         process.env.IMPORTED = "yes";
-        fs.writeFileSync("imported", "");
+        fs.mkdirSync("imported/deep", { recursive: true });
+        fs.writeFileSync("imported/ledger", "head");
+        const ledger = fs.createWriteStream("", { fd: fs.openSync("imported/ledger", "a") });
+        const storage = new (await import("node:async_hooks")).AsyncLocalStorage();
         function burn(seconds) {
           for (const start = process.cpuUsage(); ; ) {
             const { user, system } = process.cpuUsage(start);
@@ -121,6 +126,35 @@ class Reuse(NodeCase):
                 self.assertEqual(len(loaded), 1)
         events = self.api.ok("GET", "/events?name=seen")["events"]
         self.assertCountEqual([event["payload"] for event in events], executions)
+
+    def test_an_attempt_leaves_only_what_it_wrote_to_the_files_of_the_import(self):
+        for handler, code in {
+            PYTHON: """[open("imported/ledger").read(), os.listdir("imported/deep"), os.umask(0o17),
+                None, os.mkdir("imported/deep/new"), ledger.write("ab")]""",
+            NODE: """[fs.readFileSync("imported/ledger", "utf8"), fs.readdirSync("imported/deep"),
+                process.umask(0o17), storage.getStore(), fs.mkdirSync("imported/deep/new"),
+                storage.enterWith(1), ledger.write("a"), ledger.write("b")]""",
+        }.items():
+            job = self.job(handler)
+            first, _, third = (self.call(job, code)["value"] for _ in range(3))
+            self.assertEqual(third[:4], ["headabab", [], first[2], None])
+
+    def test_the_python_files_of_a_large_module_are_compiled_once(self):
+        source = """
+            import sys
+            def run(c):
+                compiled = []
+                sys.addaudithook(lambda name, values: name == "compile" and compiled.append(values[1]))
+                import large
+                return {"compiled": large.__file__ in compiled, "value": large.N}
+            """
+        files = {"a.py": source, "large.py": f"N = 7 # {os.urandom(1 << 18).hex()}", "bad.py": "("}
+        files["module.json"] = manifest({"large": PYTHON})
+        self.ctl("module", "apply", write(self.folder / "large", files), "--no-check")
+        job = self.job(PYTHON, module="large", reuse=False)
+        self.assertTrue(self.call(job)["compiled"])
+        eventually("byte code", lambda: list(self.folder.glob("w/bundles/*/bytecode")))
+        self.assertEqual(self.call(job)["result"], {"compiled": False, "value": 7})
 
     def test_failures_limits_and_leftover_children_end_the_process(self):
         limits = {"resources": {"memoryBytes": 100 << 20}}
@@ -323,7 +357,9 @@ class PythonLauncher(Case):
             import datetime, os
             from carillon_handler import Context, register_type
             register_type(set, sorted)
-            context = Context.__new__(Context)
+            context = Context({"n": 1})
+            assert (context.payload, context.config, Context().payload) == ({"n": 1}, {}, {})
+            assert context.due < context.deadline and context.is_last_attempt
             context.emit("a", [datetime.date(2027, 1, 2), {1}])
             os.dup2(1, 4)
             context.snooze(datetime.timedelta(minutes=1))

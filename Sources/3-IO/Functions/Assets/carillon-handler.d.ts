@@ -76,6 +76,8 @@ declare module "carillon-handler" {
     /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
+    /** Whether no retry is left. Unlike `attempt`, this ignores snoozes and interruptions. */
+    isLastAttempt: boolean;
     /** The error of the previous attempt, or empty if there is none. */
     lastError: string;
     /** The W3C trace context, or empty if there is none. */

@@ -116,19 +116,19 @@ class Context(Generic[Payload, Config]):
     """Provides a handler's input, and the methods with which it reports to the cluster.
 
     If the function's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the
-    JSON is converted to those types.
+    JSON is converted to those types. A unit test can create `Context(payload, config)` and set other members.
     """
 
-    def __init__(self) -> None:
-        env = os.environ
+    def __init__(self, payload: Any = None, config: Any = None) -> None:
+        env = os.environ if "CARILLON_PAYLOAD" in os.environ else _test_variables()
         #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
         #: is the event's payload.
-        self.payload: Payload = _payload()
+        self.payload: Payload = _payload(env["CARILLON_PAYLOAD"]) if payload is None else payload
         self._event = _event(self.payload)
         if self._event:
             self.payload = self._event["payload"]
         #: The job's config, or `{}` if there is none.
-        self.config: Config = _loads(_read(env["CARILLON_CONFIG"]) or b"{}")
+        self.config: Config = config or _loads(_read(env["CARILLON_CONFIG"]) or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
@@ -149,6 +149,8 @@ class Context(Generic[Payload, Config]):
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
+        #: Whether no retry is left. Unlike `attempt`, this ignores snoozes and interruptions.
+        self.is_last_attempt = env.get("CARILLON_IS_LAST_ATTEMPT") == "1"
         #: The error of the previous attempt, or "" if there is none.
         self.last_error = env.get("CARILLON_LAST_ERROR", "")
         #: The W3C trace context, or "" if there is none.
@@ -381,8 +383,18 @@ def _read(path: str) -> bytes:
         return file.read()
 
 
-def _payload() -> Any:
-    data = _read(os.environ["CARILLON_PAYLOAD"])
+def _test_variables() -> dict[str, str]:
+    from time import gmtime, strftime, time
+
+    due, deadline = (strftime("%Y-%m-%dT%H:%M:%SZ", gmtime(time() + later)) for later in (0, 300))
+    values = {"PAYLOAD": os.devnull, "CONFIG": os.devnull, "DUE": due, "DEADLINE": deadline}
+    values.update(dict.fromkeys(["EXECUTION", "JOB", "HOST"], "test"))
+    values.update(dict.fromkeys(["ATTEMPT", "MAX_ATTEMPTS", "IS_LAST_ATTEMPT", "TOKEN"], "1"))
+    return {f"CARILLON_{name}": value for name, value in values.items()}
+
+
+def _payload(path: str) -> Any:
+    data = _read(path)
     is_json = os.environ.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json"
     return _loads(data or b"{}") if is_json else data
 

@@ -6,14 +6,24 @@ only where they are needed, and uses the built-in modules behind `importlib` and
 
 from __future__ import annotations
 
+import _io
 import _signal
 import _thread
+import _weakref
 import atexit
 import builtins
+import errno
+import gc
+import marshal
 import os
 import sys
 from _frozen_importlib import ModuleSpec, module_from_spec
-from _frozen_importlib_external import PathFinder, spec_from_file_location
+from _frozen_importlib_external import (
+    MAGIC_NUMBER,
+    PathFinder,
+    SourceFileLoader,
+    spec_from_file_location,
+)
 
 from carillon_handler import Context, _dumps, _loads, _report, _write
 
@@ -26,12 +36,15 @@ if TYPE_CHECKING:
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
+COMPILED_VARIABLE = "CARILLON_FUNCTION_COMPILED"
 # No file of a module can replace these standard modules, or the ones that are already loaded.
 RESERVED = """ast base64 binascii collections contextlib copy copyreg dataclasses datetime dis enum
     fnmatch functools importlib inspect ipaddress json keyword linecache math ntpath opcode operator
     pathlib re reprlib signal struct textwrap threading token tokenize traceback types typing urllib
     warnings weakref""".split()
 PRELOADED = {*sys.modules, *RESERVED}
+# Weak references to the files that a reused process opened during the import.
+SHARED_FILES: list[Any] = []
 
 
 class SourceError(Exception):
@@ -65,7 +78,28 @@ class ReservedModules:
         return spec
 
 
+def use_byte_code(path: str) -> None:
+    """Makes imports use the output of precompile.py, unless the job has chosen another Python."""
+    with open(path, "rb") as file:
+        if file.read(4) != MAGIC_NUMBER or sys.flags.optimize:
+            return
+        file.seek(int.from_bytes(file.read(4), "little"))
+        index, original = marshal.loads(file.read()), SourceFileLoader.get_code
+
+    def get_code(loader: Any, name: str) -> Any:
+        # A subclass may rewrite the source.
+        if type(loader) is not SourceFileLoader or loader.path not in index:
+            return original(loader, name)
+        offset, size = index[loader.path]
+        with open(path, "rb", buffering=0) as file:
+            return marshal.loads(os.pread(file.fileno(), size, offset))
+
+    SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
+
+
 def add_package(root: str) -> None:
+    if compiled := os.environ.get(COMPILED_VARIABLE):
+        use_byte_code(f"{compiled}/bytecode")
     sys.meta_path.insert(0, ReservedModules)
     spec = ModuleSpec(PACKAGE, None, is_package=True)
     spec.submodule_search_locations = [root]
@@ -229,7 +263,9 @@ def run(root: str, file: str, name: str) -> None:
         from carillon_reuse import fork_for_each_attempt
 
         preload(function)
-        flush()
+        SHARED_FILES.extend(map(_weakref.ref, find_files()))
+        # Otherwise every fork would write what the import has left in a buffer.
+        flush([])
         if not fork_for_each_attempt(reused_directories):
             first, context = context, Context()
             context._is_stopped |= first._is_stopped
@@ -307,21 +343,57 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details
 
 
-def flush() -> None:
-    for stream in (sys.stdout, sys.stderr):
-        if not stream.closed:
-            stream.flush()
+def find_files() -> list[Any]:
+    """Returns the objects that may have unwritten data. A fork finds only its own, due to `gc.freeze`."""
+    archives = ("zipfile", "ZipFile"), ("shelve", "Shelf")
+    kinds = (
+        _io._IOBase,
+        *(getattr(sys.modules.get(module), name, None) for module, name in archives),
+    )
+    # `isinstance` would evaluate lazy proxies.
+    checks = [type.__subclasscheck__.__get__(kind) for kind in kinds if isinstance(kind, type)]
+    return [one for check in checks for one in gc.get_objects() if check(type(one))]
+
+
+def flush(own: list[Any]) -> None:
+    """Writes all buffers, as the end of a script does. Formats such as gzip must be closed for that."""
+    files = [*own, *(file() for file in SHARED_FILES), sys.stdout, sys.stderr]
+    wrappers = [file for file in reversed(own) if type(file).__module__ != "_io"]
+    failure = None
+    for method, group in ("flush", files), ("close", wrappers), ("flush", files):
+        for file in group:
+            try:
+                # A reader may be locked by a thread that waits for input.
+                if not hasattr(file, "writable") or file.writable():
+                    getattr(file, method)()
+            except Exception as error:
+                # Other errors mean that the file is closed, or that its reader has gone.
+                if getattr(error, "errno", 0) in (
+                    errno.ENOSPC,
+                    errno.EDQUOT,
+                    errno.EFBIG,
+                    errno.EIO,
+                ):
+                    failure = f"cannot write to {getattr(file, 'name', 'a file')!r}: {error}"
+    if failure:
+        raise SourceError(failure)
 
 
 def end(status: int) -> NoReturn:
     """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
     atexit._run_exitfuncs()
-    flush()
+    try:
+        flush(find_files())
+    except SourceError as error:
+        if not status:
+            _report({"error": str(error)})
+        status = 1
     os._exit(status)
 
 
 def main() -> None:
     root, file, name = os.path.realpath(sys.argv[1]), sys.argv[2], sys.argv[3]
+    os.environ[COMPILED_VARIABLE] = "".join(sys.argv[4:])
     sys.argv = [f"{root}/{file}"]
     try:
         run(root, file, name)

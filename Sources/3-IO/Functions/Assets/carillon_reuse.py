@@ -18,13 +18,19 @@ class Directories:
     """Restores the attempt's directories to the entries that they had after the import."""
 
     def __init__(self, paths: list[str]) -> None:
-        self.entries = {path: set(os.listdir(path)) for path in paths}
+        self.entries: dict[str, set[str]] = {}
         self.mounts = read_mounts()
+        for path in paths:
+            prefix = os.fsencode(os.path.realpath(path)).replace(b" ", rb"\040") + b"/"
+            for directory, folders, files in os.walk(path):
+                self.entries[directory] = {*folders, *files}
+                if prefix in self.mounts:
+                    break  # The files of a mounted directory are not the attempt's.
 
     def restore(self) -> None:
         for directory, kept in self.entries.items():
             added = set(os.listdir(directory)) - kept
-            if added and (os.path.islink(directory) or read_mounts() != self.mounts):
+            if os.path.islink(directory) or (added and read_mounts() != self.mounts):
                 raise OSError("the removal might reach files outside the directory")
             for name in added:
                 remove(f"{directory}/{name}")

@@ -136,6 +136,7 @@ export function makeContext(signal, isCurrent) {
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
     maxAttempts: Number(env.CARILLON_MAX_ATTEMPTS),
+    isLastAttempt: env.CARILLON_IS_LAST_ATTEMPT === "1",
     lastError: env.CARILLON_LAST_ERROR ?? "",
     traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,

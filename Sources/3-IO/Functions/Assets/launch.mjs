@@ -3,6 +3,7 @@
 //   node launch.mjs ROOT FILE NAME OWN [COMPILED]
 //
 // COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled into OWN.
+import { AsyncResource } from "node:async_hooks";
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
@@ -43,7 +44,7 @@ function fail(error) {
 function isOwnFrame(line) {
   // The last frame may open the list of the error's properties.
   if (!/^\s+at /.test(line) || line.endsWith("{")) return false;
-  return line.includes(`${here}/`) || line.includes("node:internal");
+  return line.includes(`${here}/`) || /node:(internal|async_hooks)/.test(line);
 }
 
 function messageOf(error) {
@@ -127,10 +128,25 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
+/** Waits for file operations, such as the writes of a stream, as the end of a script does. */
+async function finishWrites() {
+  const deadline = process.uptime() + 10;
+  while (process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind))) {
+    if (process.uptime() > deadline) return write(2, "warning: file operations did not finish: await them\n");
+    await new Promise((resolve) => setTimeout(resolve, 1));
+  }
+}
+
 async function call(handler, context) {
-  const value = await handler(context);
-  // An unhandled rejection is detected only after the current turn of the event loop.
-  await new Promise((resolve) => setImmediate(resolve));
+  let value;
+  try {
+    // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
+    value = await new AsyncResource("attempt").runInAsyncScope(handler, undefined, context);
+  } finally {
+    // An unhandled rejection is detected only after the current turn of the event loop.
+    await new Promise((resolve) => setImmediate(resolve));
+    await finishWrites();
+  }
   // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
   let result;

@@ -11,15 +11,23 @@ function reply(number) {
   fs.writeSync(REPLIES, buffer);
 }
 
-/** Returns a function that restores the directories to the entries that they have now. */
+/** Returns a function that restores the umask and the directories' entries to what they are now. */
 export function rememberDirectories(paths) {
-  const entries = paths.map((path) => [path, new Set(fs.readdirSync(path))]);
-  const [mounts, current] = [readMounts(), process.cwd()];
+  const [mounts, current, umask] = [readMounts(), process.cwd(), process.umask()];
+  const list = (path) => {
+    const found = fs.readdirSync(path, { withFileTypes: true });
+    // The files of a mounted directory are not the attempt's.
+    const hasMount = mounts.includes(`${fs.realpathSync(path, "latin1").replaceAll(" ", "\\040")}/`);
+    const inner = found.flatMap((one) => (one.isDirectory() && !hasMount ? list(`${path}/${one.name}`) : []));
+    return [[path, new Set(found.map((one) => one.name))], ...inner];
+  };
+  const entries = paths.flatMap(list);
   return () => {
+    process.umask(umask);
     process.chdir(current);
     for (const [directory, kept] of entries) {
       const added = fs.readdirSync(directory).filter((name) => !kept.has(name));
-      if (added.length > 0 && (fs.lstatSync(directory).isSymbolicLink() || readMounts() !== mounts)) {
+      if (fs.lstatSync(directory).isSymbolicLink() || (added.length > 0 && readMounts() !== mounts)) {
         throw new Error("the removal might reach files outside the directory");
       }
       for (const name of added) fs.rmSync(`${directory}/${name}`, { recursive: true });

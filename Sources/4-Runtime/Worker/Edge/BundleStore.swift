@@ -24,6 +24,8 @@ final class BundleStore: Sendable {
   private let compared = Mutex<[String: Hash128]>([:])
   /// The disk usage of each entry of `root` at the last survey. Entries never change.
   private let sizes = Mutex<[String: ByteCount]>([:])
+  /// The directory of the byte code that is being compiled or will not be, by the bundle's directory.
+  private let claimed = Mutex<[String: String]>([:])
   /// Increases with each file that is unpacked or synced, which tells a slow disk from a hung one.
   let writtenFiles = Atomic(0)
 
@@ -92,9 +94,9 @@ final class BundleStore: Sendable {
   }
 
   /// Copies the compiler's output from `folder`, which may be on another disk.
-  func addCompiled(_ directory: String, from folder: String, number: UInt64) throws {
-    try install(directory, number: number) { top in
-      for name in Launcher.compiledFiles {
+  func addCompiled(_ request: Compilations.Request, from folder: String, number: UInt64) throws {
+    try install(request.directory, number: number) { top in
+      for name in Launcher.compiledFiles(of: request.file) {
         let path = "\(folder)/\(name)"
         guard !HostFiles.isLink(path), let bytes = HostFiles.contents(path, limit: 1 << 30) else {
           throw Unreadable(description: "the compiler did not write \(name)")
@@ -103,6 +105,14 @@ final class BundleStore: Sendable {
         try HostFiles.setMode("\(top)/\(name)", 0o444)
       }
     }
+    claimed.withLock { $0[request.bundle] = nil }
+  }
+
+  /// Returns whether the caller should compile the missing byte code of a bundle. Small bundles would
+  /// gain nothing, and a failed compilation is not repeated.
+  func claimByteCode(_ request: Compilations.Request) -> Bool {
+    claimed.withLock { $0.updateValue(request.directory, forKey: request.bundle) }
+      != request.directory && HostFiles.diskSpace(request.bundle) > .kibibytes(128)
   }
 
   /// The entries of `root`, grouped by bundle: its directory, its compiled handlers, and their hash
@@ -135,6 +145,7 @@ final class BundleStore: Sendable {
   func remove(_ hash: String) throws {
     for name in entries[hash] ?? [] {
       compared.withLock { $0["\(root)/\(name)"] = nil }
+      claimed.withLock { $0["\(root)/\(name)"] = nil }
       sizes.withLock { $0[name] = nil }
       try ScratchSpace.remove(name, in: root)
     }

@@ -4,8 +4,8 @@ import NIOPosix
 import Sandbox
 import Units
 
-/// Compiles the TypeScript handlers of bundles. Each is compiled once, however many attempts are
-/// waiting for it. Only used on the event loop.
+/// Compiles the TypeScript handlers and the Python files of bundles, once however many attempts are
+/// waiting. Only used on the event loop.
 ///
 /// The compiler runs under the supervisor like a handler, because an import can name any path and
 /// the compiler must not see files that are hidden from handlers.
@@ -51,18 +51,17 @@ final class Compilations {
     self.path = path
   }
 
-  /// Calls `completion` once, unless the supervisor exits first.
+  /// Calls the completion of each waiting attempt once, unless the supervisor exits first.
   func compile(
-    _ request: Request, in scratch: ScratchSpace, for token: UInt64,
-    completion: @escaping Completion
+    _ request: Request, in scratch: ScratchSpace, for waiting: [UInt64: Completion]
   ) {
     if let number = running.first(where: { $0.value.request.directory == request.directory })?.key {
-      running[number]?.waiting[token] = completion
+      running[number]?.waiting.merge(waiting) { $1 }
       return
     }
     let (number, store, path) = (nextNumber, store, path)
     nextNumber -= 1
-    running[number] = Compilation(request: request, scratch: scratch, waiting: [token: completion])
+    running[number] = Compilation(request: request, scratch: scratch, waiting: waiting)
     pool.runIfActive(eventLoop: eventLoop) { () -> HandlerStart? in
       if store.isIntact(request.directory) { return nil }
       return try Compilations.start(request, number, in: scratch.make(number), path: path)
@@ -124,11 +123,9 @@ final class Compilations {
     guard exit.reason == .exited, exit.exitCode == 0 else {
       return finish(number, Compilations.refusal(compilation, exit))
     }
-    let (directory, folder) = (
-      compilation.request.directory, "\(compilation.scratch.root)/\(number)"
-    )
+    let (request, folder) = (compilation.request, "\(compilation.scratch.root)/\(number)")
     pool.runIfActive(eventLoop: eventLoop) {
-      try store.addCompiled(directory, from: folder, number: number)
+      try store.addCompiled(request, from: folder, number: number)
     }.assumeIsolated().whenComplete { [weak self] result in
       if case .failure(let error) = result {
         self?.finish(number, error)

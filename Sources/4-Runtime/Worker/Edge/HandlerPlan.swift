@@ -29,7 +29,8 @@ struct HandlerPlan: Sendable {
   static let work = "work"
 
   enum Step: Sendable {
-    case start(HandlerStart, warning: String?)
+    /// `byteCode` is compiled for later attempts, so that this one does not wait.
+    case start(HandlerStart, warning: String?, byteCode: Compilations.Request?)
     /// The function must be compiled before `prepare` is called.
     case compile(HandlerFunction, Compilations.Request)
   }
@@ -48,8 +49,17 @@ struct HandlerPlan: Sendable {
       return .compile(
         function, Compilations.Request(file: function.file, bundle: bundle, directory: directory))
     }
-    let (start, warning) = try prepare(program, in: scratch.make(grant.token))
-    return .start(start, warning: warning)
+    var request: Compilations.Request?
+    if case .function(let function) = program, function.runtime == .python, let bundle,
+      let python = HostProgram("python3", in: options.path)
+    {
+      let directory = store.compiledDirectory(of: "\(python.identity)", inBundleAt: bundle)
+      request = Compilations.Request(file: function.file, bundle: bundle, directory: directory)
+    }
+    let compiled = request.flatMap { store.isIntact($0.directory) ? $0.directory : nil }
+    let (start, warning) = try prepare(program, compiled: compiled, in: scratch.make(grant.token))
+    let compiles = compiled == nil && request.map(store.claimByteCode) == true
+    return .start(start, warning: warning, byteCode: compiles ? request : nil)
   }
 
   /// Determines which program to run. Blocks on disk I/O.
@@ -71,7 +81,7 @@ struct HandlerPlan: Sendable {
   /// Writes the payload and config into `scratch`, and returns the process to start. Blocks on disk
   /// I/O.
   ///
-  /// - Parameter compiled: the directory with a TypeScript function's compiled JavaScript, if any.
+  /// - Parameter compiled: the directory with the function's compiled code, if any.
   func prepare(
     _ program: HandlerProgram, compiled: String? = nil, in scratch: String
   ) throws -> (start: HandlerStart, warning: String?) {

@@ -114,7 +114,10 @@ extension WorkerLoop {
     .assumeIsolated()
     .whenComplete { [weak self] result in
       switch result {
-      case .success((.start(let start, let warning), let lock)):
+      case .success((.start(let start, let warning, let byteCode), let lock)):
+        if let byteCode, self?.isClosed == false {
+          self?.compilations.compile(byteCode, in: scratch, for: [:])
+        }
         self?.stops.willRun(plan, session: session, lock: lock)
         if let warning { self?.feed(.warning(token: token, warning)) }
         self?.prepared(token, .success(start))
@@ -148,13 +151,14 @@ extension WorkerLoop {
     _ scratch: ScratchSpace
   ) {
     let token = plan.grant.token
-    compilations.compile(request, in: scratch, for: token) { [weak self] compiled in
+    let completion: Compilations.Completion = { [weak self] compiled in
       guard let self else { return }
       files.run(for: token, eventLoop: eventLoop) {
         try plan.prepare(.function(function), compiled: compiled.get(), in: scratch.make(token))
           .start
       }.assumeIsolated().whenComplete { [weak self] result in self?.prepared(token, result) }
     }
+    compilations.compile(request, in: scratch, for: [token: completion])
     if preparing[token] != false { compilations.stopWaiting(token) }
   }
 
