@@ -7,6 +7,7 @@ public enum HookScheme: Hashable, Sendable {
   case gitLabToken
   /// The symmetric signatures (`v1`) of Standard Webhooks.
   case standardWebhooks
+  case svix, stripe, slack
 
   public enum Verdict: Hashable, Sendable {
     case valid
@@ -27,13 +28,16 @@ public enum HookScheme: Hashable, Sendable {
       let shown = HookSignature(header: header, of: Bytes(token.utf8), secret: secret)
       return shown.isValid(for: secret, secret: secret) ? .valid : .invalid
     }
-    let (content, keys) = (signedContent(body, headers), keys(of: secret))
-    let isSigned = signatures(in: headers).contains { signature in
-      keys.contains { signature.isValid(for: content, secret: $0) }
+    let time = self == .stripe ? items("t=", in: headers).first : headers[layout.time]
+    let (content, keys) = (signedContent(body, headers, time: time ?? ""), keys(of: secret))
+    let isSigned = items(layout.label, in: headers).prefix(HookScheme.maxSignatures).contains {
+      text in
+      guard let signature = HookSignature(header: header, value: text) else { return false }
+      return keys.contains { signature.isValid(for: content, secret: $0) }
     }
     guard isSigned else { return .invalid }
-    if timestampHeader.isEmpty { return .valid }
-    guard let seconds = headers[timestampHeader].flatMap({ Int64($0) }) else { return .invalid }
+    if layout.time.isEmpty { return .valid }
+    guard let seconds = time.flatMap({ Int64($0) }) else { return .invalid }
     let accepted = (now - HookScheme.tolerance).seconds...(now + HookScheme.tolerance).seconds
     return accepted.contains(seconds) ? .valid : .expired
   }
@@ -41,50 +45,57 @@ public enum HookScheme: Hashable, Sendable {
   /// Adds the headers that a sender would add.
   public func sign(_ body: Bytes, _ headers: inout HookHeaders, secret: Bytes, now: Instant) {
     if self == .gitLabToken { return headers.add(header, String(decoding: secret, as: UTF8.self)) }
-    if !timestampHeader.isEmpty { headers.add(timestampHeader, "\(now.seconds)") }
-    if self == .standardWebhooks { headers.add(HookHeaders.standardID, "msg_\(now.microseconds)") }
-    let signature = HookSignature(
-      header: header, of: signedContent(body, headers), secret: keys(of: secret).first ?? secret)
-    let digits = String(decoding: Base64.encode(signature.code), as: UTF8.self)
-    headers.add(header, self == .standardWebhooks ? "v1,\(digits)" : digits)
+    headers.add(layout.time, (self == .stripe ? "t=" : "") + "\(now.seconds)")
+    if headers[layout.id] == nil { headers.add(layout.id, "msg_\(now.microseconds)") }
+    let content = signedContent(body, headers, time: "\(now.seconds)")
+    let code = HookSignature(header: header, of: content, secret: keys(of: secret).first ?? secret)
+      .code
+    headers.add(header, layout.label + String(decoding: Base64.encode(code), as: UTF8.self))
   }
 
-  private var header: String {
-    switch self {
-    case .hmac(let header, _): header
-    case .gitLabToken: HookHeaders.gitLabToken
-    case .standardWebhooks: HookHeaders.standardSignature
+  /// The names of the headers, and the label before each signature. Unused ones are empty.
+  private var layout: (signature: String, label: String, time: String, id: String) {
+    typealias Names = HookHeaders
+    return switch self {
+    case .hmac(let header, let time): (header, "", time, "")
+    case .gitLabToken: (Names.gitLabToken, "", "", "")
+    case .standardWebhooks:
+      (Names.standardSignature, "v1,", Names.standardTimestamp, Names.standardID)
+    case .svix: (Names.svixSignature, "v1,", "svix-timestamp", Names.svixID)
+    case .stripe: (Names.stripeSignature, "v1=", Names.stripeSignature, "")
+    case .slack: (Names.slackSignature, "v0=", "x-slack-request-timestamp", "")
     }
   }
 
-  private var timestampHeader: String {
-    switch self {
-    case .hmac(_, let header): header
-    case .gitLabToken: ""
-    case .standardWebhooks: HookHeaders.standardTimestamp
-    }
-  }
+  private var header: String { layout.signature }
 
+  /// The secret of Stripe, Slack or Svix may have a second line during a rotation. Other secrets are not
+  /// split, because they may be random bytes, of which one line would be a weak key.
   private func keys(of secret: Bytes) -> [Bytes] {
-    self == .standardWebhooks ? HookSignature.standardKeys(of: secret) : [secret]
+    let lines = secret.split { $0 == 0x0A || $0 == 0x0D }.prefix(2).map { Bytes($0) }
+    return switch self {
+    case .hmac, .gitLabToken: [secret]
+    case .standardWebhooks: HookSignature.standardKeys(of: secret)
+    case .svix, .stripe, .slack:
+      lines.filter { $0.contains { $0 > 0x20 } }
+        .flatMap { self == .svix ? HookSignature.standardKeys(of: $0) : [$0] }
+    }
   }
 
-  private func signedContent(_ body: Bytes, _ headers: HookHeaders) -> Bytes {
-    if timestampHeader.isEmpty { return body }
-    let (id, time) = (headers[HookHeaders.standardID] ?? "", headers[timestampHeader] ?? "")
-    let prefix = self == .standardWebhooks ? "\(id).\(time)." : "\(time):"
-    return Bytes(prefix.utf8) + body
+  private func signedContent(_ body: Bytes, _ headers: HookHeaders, time: String) -> Bytes {
+    switch self {
+    case .hmac, .gitLabToken: layout.time.isEmpty ? body : Bytes("\(time):".utf8) + body
+    case .standardWebhooks, .svix: Bytes("\(headers[layout.id] ?? "").\(time).".utf8) + body
+    case .stripe: Bytes("\(time).".utf8) + body
+    case .slack: Bytes("v0:\(time):".utf8) + body
+    }
   }
 
-  private func signatures(in headers: HookHeaders) -> [HookSignature] {
-    var values = [headers[header] ?? ""]
-    if self == .standardWebhooks {
-      values = values[0].split(separator: " ").filter { $0.hasPrefix("v1,") }.map {
-        String($0.dropFirst(3))
-      }
-    }
-    return values.prefix(HookScheme.maxSignatures).compactMap {
-      HookSignature(header: header, value: $0)
-    }
+  /// Returns the values with this label in the signature's header.
+  private func items(_ label: String, in headers: HookHeaders) -> [String] {
+    let text = headers[header] ?? ""
+    if label.isEmpty { return [text] }
+    return text.split { $0 == " " || $0 == "," && self == .stripe }
+      .filter { $0.hasPrefix(label) }.map { String($0.dropFirst(label.count)) }
   }
 }

@@ -55,6 +55,47 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  /// Calls the route `r` with one header, which is selected as the leader would select it.
+  private mutating func isDuplicate(
+    _ body: String, _ name: String, _ value: String, by who: String = "ann"
+  ) -> Bool? {
+    var headers = HookHeaders()
+    headers.add(name, value)
+    var request = CallHookRequest(module: "m", route: "r", payload: Bytes(body.utf8))
+    request.headers = node.machine.keptHeaders(of: request, among: headers)
+    return node.send(.callHook, request, principal: who).message(PublishEventsResponse.self)?.items
+      .first?.duplicate
+  }
+
+  @Test(arguments: [("", true), (#""/missing","#, false)])
+  mutating func headerIdentifiesACall(pointers: String, ignoresBody: Bool) throws {
+    let route = #"{"name":"r","event":"e","dedup":{"by":[\#(pointers)"headers.X-Id"]}}"#
+    #expect(node.listen(routes: route).isSuccess)
+    try node.continueReloaded()
+    let long = String(repeating: "x", count: 300)
+    let calls = [("1", long), ("1", long), ("1", long + "y"), ("2", long), ("1", ""), ("2", "")]
+    let found = calls.map { isDuplicate($0, "x-id", $1) }
+    #expect(found == [false, true, false, ignoresBody, false, false])
+    #expect(node.eventRecords(named: "e").allSatisfy { $0.headers.isEmpty })
+  }
+
+  @Test mutating func messageIDsCountFromVersion11AndEarlierCallsStayKnown() {
+    node = SingleNode(version: 10)
+    let value = SealedValue(key: KeyID(1), box: Bytes(repeating: 1, count: 40)).encoded()
+    _ = node.send(.createSecret, CreateSecretRequest(secret: Secret(name: "s", value: value)))
+    let start = #"{"name":"r","event":"e","secret":"s","#
+    for rest in [#""signatureScheme":"svix"}"#, #""dedup":{"by":["headers.X-Id"]}}"#] {
+      #expect(!node.listen(routes: start + rest).isSuccess)
+    }
+    let rest = #""signatureScheme":"standard-webhooks","headers":["webhook-id"],"dedup":{}}"#
+    #expect(node.listen(routes: start + rest).isSuccess)
+    let before = ["a", "b"].map { isDuplicate("1", "webhook-id", $0, by: "signer:s") }
+    node.machine.version = 11
+    let calls = [("1", "a"), ("2", "c"), ("2", "d"), ("3", "d")]
+    let after = calls.map { isDuplicate($0, "webhook-id", $1, by: "signer:s") }
+    #expect(before == [false, true] && after == [true, false, false, true])
+  }
+
   @Test mutating func pingStartsNoJobOfAConsumerAndHidesNoPush() {
     _ = node.job("deploy")
     node.createConsumer { $0.job = "deploy" }

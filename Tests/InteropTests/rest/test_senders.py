@@ -7,19 +7,29 @@ import re
 import subprocess
 import time
 import unittest
-from urllib.parse import quote
+from datetime import UTC, datetime
+from urllib.parse import quote, urlencode
 
+import stripe
+import svix.webhooks
 from nodes import BIN, Cluster, eventually
 from rest_api import API
+from slack_sdk.signature import SignatureVerifier
 
 KEY = b"a key that only the sender knows"
 SECRET = "whsec_" + base64.b64encode(KEY).decode()
+NEXT, WRONG = ("whsec_" + base64.b64encode(KEY + more).decode() for more in (b"1", b"2"))
+FORM = {"Content-Type": "application/x-www-form-urlencoded"}
 BODY = b'{"ref": "main"}'
 ROUTES = {
     "github": {"headers": ["X-GitHub-Delivery"]},
     "gitlab": {"signatureScheme": "gitlab-token"},
     "standard": {"signatureScheme": "standard-webhooks"},
     "grafana": {"signatureHeader": "X-Signature", "timestampHeader": "X-Time"},
+    **{
+        name: {"signatureScheme": name, "event": "got", "secret": "two", "dedup": {"window": "1h"}}
+        for name in ("stripe", "slack", "svix")
+    },
 }
 FILTERS = {
     "onAny": "",
@@ -45,6 +55,22 @@ def grafana(when):
     return {"X-Time": str(when), "X-Signature": code(f"{when}:").hex()}
 
 
+def signed(sender, body, secret=SECRET, age=0, message="m"):
+    """The headers that the sender's own library makes."""
+    when = int(time.time()) - age
+    if sender == "stripe":
+        return {
+            "Stripe-Signature": stripe.WebhookSignature.generate_signature_header(
+                body, secret, when
+            )
+        }
+    if sender == "slack":
+        value = SignatureVerifier(secret).generate_signature(timestamp=str(when), body=body)
+        return {"X-Slack-Request-Timestamp": str(when), "X-Slack-Signature": value}
+    value = svix.webhooks.Webhook(secret).sign(message, datetime.fromtimestamp(when, UTC), body)
+    return {"svix-id": message, "svix-timestamp": str(when), "svix-signature": value}
+
+
 def manifest(routes):
     shared = {"event": "git:pushed", "secret": "hook"}
     listeners = [
@@ -67,6 +93,7 @@ class Senders(unittest.TestCase):
         cls.cluster.start()
         (cls.folder / "keys/hook").write_text(SECRET)
         cls.ctl("secret set hook --module m --no-jobs < keys/hook")
+        cls.ctl(f"secret set two --module m --no-jobs <<END\n{SECRET}\n{NEXT}\nEND")
         (cls.folder / "m").mkdir()
         (cls.folder / "m/module.json").write_text(json.dumps(manifest(ROUTES)))
         cls.ctl("module apply m")
@@ -80,8 +107,54 @@ class Senders(unittest.TestCase):
     def ctl(cls, line):
         return cls.cluster.run("sh", "-ec", f"'{BIN}/clusterctl' {line}").stdout
 
-    def call(self, route, headers):
-        return self.sender.ask("POST", f"/modules/m/hooks/{route}", BODY, headers)
+    def call(self, route, headers, body=None):
+        data = body.encode() if body else BODY
+        return self.sender.ask("POST", f"/modules/m/hooks/{route}", data, headers)
+
+    def test_senders_sign_with_either_secret_and_a_recent_time(self):
+        body = '{"text": "ü"}'
+        for sender in "stripe", "slack", "svix":
+            for headers, status in [
+                (signed(sender, body), 200),
+                (signed(sender, body, NEXT, age=100), 200),
+                (signed(sender, body, WRONG), 401),
+                (signed(sender, body + " "), 401),
+                *((signed(sender, body, age=age), 401) for age in (400, -400)),
+            ]:
+                self.assertEqual(self.call(sender, headers, body).status, status, headers)
+            self.ctl(f"module hook m {sender} --signature-scheme {sender} --sign-with keys/hook")
+        (new,), (old,) = (signed("stripe", body, age=age).values() for age in (0, 400))
+        for value, status in [
+            (new.replace(",", f",v1={'0' * 64},") + ",v0=x", 200),
+            (new.replace("v1", "v0"), 401),
+            (f"{new.split(',')[0]},{old}", 401),
+        ]:
+            self.assertEqual(self.call("stripe", {"Stripe-Signature": value}, body).status, status)
+
+    def test_the_signed_message_id_identifies_a_retry(self):
+        for sender, key in ("stripe", "id"), ("slack", "event_id"), ("svix", None):
+            for message, number, duplicate in ("a", 1, None), ("a", 2, True), ("b", 1, None):
+                body = json.dumps({"try": number} | ({key: message} if key else {}))
+                answer = self.call(sender, signed(sender, body, message=message), body)
+                self.assertEqual(answer.json["items"][0].get("duplicate"), duplicate, sender)
+
+    def test_slack_gets_its_challenge_and_its_forms_become_json(self):
+        body = '{"type": "url_verification", "challenge": "abc"}'
+        self.assertEqual(self.call("slack", signed("slack", body), body).json["challenge"], "abc")
+        self.assertEqual(self.call("slack", signed("slack", body, WRONG), body).status, 401)
+        command, action = {"command": "/go", "text": 'a+b & "ü"', "none": ""}, {"actions": [1]}
+        for form in map(urlencode, (command, {"payload": json.dumps(action)})):
+            answer = self.call("slack", signed("slack", form) | FORM, form)
+            self.assertEqual((answer.status, answer.body), (200, b""))
+        payloads = [one.get("payload") for one in self.admin.ok("GET", "/events/got")["events"]]
+        self.assertEqual(
+            [payloads.count(one) for one in (command, action, json.loads(body))], [1, 1, 0]
+        )
+        for form in "a=%ff", "payload=%7B", "a=1&" * 300:
+            self.assertEqual(self.call("slack", signed("slack", form) | FORM, form).status, 400)
+        headers = signed("stripe", "a=1") | FORM
+        self.assertEqual(self.call("stripe", headers, "a=1").status, 415)
+        self.assertEqual(self.call("stripe", headers | signed("slack", "a=1"), "a=1").status, 400)
 
     def test_each_scheme_accepts_only_its_own_proof(self):
         now, github = int(time.time()), {"X-Hub-Signature-256": "sha256=" + code().hex()}
@@ -147,6 +220,8 @@ class Senders(unittest.TestCase):
         for route, words in [
             ({"headers": ["X-Gitlab-Token"]}, "contains credentials"),
             ({"headers": ["x-hub-signature-256"]}, "contains credentials"),
+            ({"dedup": {"by": ["headers.X-Gitlab-Token"]}}, "contains credentials"),
+            ({"dedup": {"by": ["X-Id"]}}, "headers.NAME"),
             ({"headers": ["a b"]}, "invalid header name"),
             ({"signatureScheme": "gitlab"}, "gitlab-token"),
             ({"signatureScheme": "gitlab-token", "timestampHeader": "T"}, "signatureScheme"),

@@ -99,7 +99,7 @@ extension CallOptions {
     let found = headers.compactMap { HookSignature(header: $0.name.canonicalName, value: $0.value) }
     if !found.isEmpty {
       metadata.add(HookSignature.metadataKey, HookSignature.metadata(found), isVolatile: true)
-    } else if all[HookHeaders.gitLabToken] != nil || all[HookHeaders.standardSignature] != nil {
+    } else if HookHeaders.proofs.contains(where: { all[$0] != nil }) {
       metadata.add(HookSignature.metadataKey, HookSignature.inHeaders)
     }
   }

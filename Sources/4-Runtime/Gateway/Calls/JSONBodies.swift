@@ -23,7 +23,7 @@ final class JSONBodies: Sendable {
     if head.contentLength ?? 0 > limits.body { throw JSONBodies.tooLarge(limits.body) }
     let accepted = ["application/json"] + (route.verb == .patch ? [MergePatch.contentType] : [])
     guard let type = JSONBodies.mediaType(of: head),
-      accepted.contains(type)
+      accepted.contains(type) || route.isHook && head.isSlackForm
         || route.isHook && type.hasPrefix("application/") && type.hasSuffix("+json")
     else {
       let type = head.headerFields[.contentType] ?? ""

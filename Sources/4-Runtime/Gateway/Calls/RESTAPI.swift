@@ -100,7 +100,7 @@ final class RESTAPI: Sendable {
     _ call: Call, _ head: HTTPRequest, body: Bytes? = nil, query: [RequestTarget.Parameter]? = nil
   ) throws -> Bytes {
     var builder = RequestBuilder(call.route, in: schema)
-    if let body { try builder.add(body: body) }
+    if let body { try builder.add(body: body, isForm: call.route.isHook && head.isSlackForm) }
     try builder.add(path: call.values)
     try builder.add(query: query ?? call.target.parameters)
     if call.route.verb != .get { try addPreconditions(head.headerFields, call.route, to: builder) }
@@ -168,6 +168,8 @@ final class RESTAPI: Sendable {
     var headers = HTTPFields()
     headers.reserveCapacity(16)
     headers.append(trailers: answer.trailers)
+    // Slack would take a body for a message to its user.
+    if route.isHook, head.isSlackForm { return Response(status: .ok, headers: headers) }
     if route.verb == .get || route.version != nil {
       let tag = EntityTag.of(answer.message, version: route.version)
       headers.append(HTTPField(name: .eTag, value: tag))
@@ -253,4 +255,9 @@ extension HTTPRequest {
   package var isRead: Bool { method == .get || method == .head }
   var contentLength: Int? { headerFields[.contentLength].map { Int($0) ?? .max } }
   var hasBody: Bool { contentLength ?? 0 > 0 || headerFields.contains(.transferEncoding) }
+  /// Other forms are not accepted, because a page of any site could make a browser send them.
+  var isSlackForm: Bool {
+    JSONBodies.mediaType(of: self) == "application/x-www-form-urlencoded"
+      && headerFields.contains(.named(HookHeaders.slackSignature))
+  }
 }

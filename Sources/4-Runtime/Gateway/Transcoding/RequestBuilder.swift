@@ -19,7 +19,7 @@ struct RequestBuilder {
 
   func encoded() -> Bytes { draft.encoded() }
 
-  mutating func add(body: Bytes) throws(Failure) {
+  mutating func add(body: Bytes, isForm: Bool = false) throws(Failure) {
     let place = Place(name: "body")
     var (type, target) = (route.request, draft)
     if case .field(let field) = route.body, let resource = encoder.resource {
@@ -31,13 +31,16 @@ struct RequestBuilder {
       (type, target) = (resource, try draft.child(field, at: place))
     }
     guard !body.isEmpty else { return }
-    let object: JSONSlice
-    do { object = try JSONSlice(validating: body) } catch { throw error.failure(field: "body") }
+    func parse() throws(Failure) -> JSONSlice {
+      do { return try JSONSlice(validating: body) } catch { throw error.failure(field: "body") }
+    }
     if let field = route.jsonBody {
+      if !isForm { _ = try parse() }
       var bytes = Bytes()
       bytes.appendField(field.number, content: body)
       return try draft.set(field, to: bytes, at: place)
     }
+    let object = try parse()
     guard object.kind == .object else {
       throw place.failure("expected an object, found \(object.kind.rawValue)")
     }

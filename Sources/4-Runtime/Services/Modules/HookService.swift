@@ -27,19 +27,22 @@ struct HookService {
   func register(into router: inout Router) {
     context.node.serve(into: &router, HookService.method, .write, checksLargeRequests: true) {
       call in
+      let headers = HookHeaders(metadata: call.metadata[HookHeaders.metadataKey] ?? "")
+      let isSlack = headers[HookHeaders.slackSignature] != nil
       context.handle(call, HookService.method, .callHook) { command in
-        authenticate(command, call)
+        authenticate(command, call, headers)
       } _: { (body, _) throws(Failure) in
-        try Checks.json(CallHookRequest(decoding: body).payload, "", at: "payload")
+        let payload = try CallHookRequest(decoding: body).payload
+        if !isSlack || !SlackBody.isForm(payload) { try Checks.json(payload, "", at: "payload") }
         return nil
       }
     }
   }
 
-  private func authenticate(_ command: Command, _ call: NodeCall) {
+  private func authenticate(_ command: Command, _ call: NodeCall, _ headers: HookHeaders) {
     let node = context.node
     let request = (try? CallHookRequest(decoding: command.body)) ?? CallHookRequest()
-    var headers = HookHeaders(metadata: call.metadata[HookHeaders.metadataKey] ?? "")
+    var headers = headers
     for header in request.headers { headers.add(header.key, header.value) }
     let command = keeping(headers, in: command, request)
     guard let (module, route) = node.readMachine({ $0.signedRoute(of: request) }) else {
@@ -74,6 +77,8 @@ struct HookService {
       context.checkOffLoop(bytes: command.body.count, refused: { call.fail($0) }) {
         (verdict: HookScheme.Verdict) in
         switch verdict {
+        case .valid where scheme == .slack:
+          submit(fromSlack: signed(command, with: route.secret, call), request, call)
         case .valid: submit(signed(command, with: route.secret, call), request, call)
         case .invalid: refuse(mismatch)
         case .expired: call.fail(HookService.expired)
@@ -109,8 +114,33 @@ struct HookService {
     return command
   }
 
+  private func submit(fromSlack command: Command, _ request: CallHookRequest, _ call: NodeCall) {
+    if let challenge = SlackBody.challenge(in: request.payload) {
+      let answer = PublishEventsResponse(challenge: challenge).encoded()
+      return call.finish(NodeAnswer(.success(answer), at: context.node.appliedPosition))
+    }
+    guard SlackBody.isForm(request.payload) else { return submit(command, request, call) }
+    context.checkOffLoop(bytes: command.body.count, refused: { call.fail($0) }) {
+      (result: Result<CallHookRequest, Failure>) in
+      switch result {
+      case .success(let new): submit(Command(command.header, body: new.encoded()), new, call)
+      case .failure(let failure): call.fail(failure)
+      }
+    } work: {
+      Result { () throws(Failure) in
+        var new = try CallHookRequest(decoding: command.body)
+        new.payload = try SlackBody.json(ofForm: new.payload)
+        return new
+      }
+    }
+  }
+
   /// The route's event, and therefore the payload's schema, must be looked up in the state.
   private func submit(_ command: Command, _ request: CallHookRequest, _ call: NodeCall) {
+    if SlackBody.isForm(request.payload) {
+      let text = "the body is a form: send JSON, or set the route's signatureScheme to slack"
+      return call.fail(.field("payload", .jsonSyntax, text))
+    }
     let payloads = context.node.readMachine { $0.eventName(of: request) }.map {
       Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))
     }
@@ -123,6 +153,9 @@ extension Module.Route {
     switch signatureScheme {
     case .gitlabToken: .gitLabToken
     case .standardWebhooks: .standardWebhooks
+    case .svix: .svix
+    case .stripe: .stripe
+    case .slack: .slack
     default: .hmac(header: signatureHeader, timestampHeader: timestampHeader)
     }
   }
@@ -136,6 +169,7 @@ extension Module.Route {
     case .gitLabToken: "the header X-Gitlab-Token with"
     case .standardWebhooks:
       "the headers webhook-id, webhook-timestamp and webhook-signature, signed with"
+    case .svix, .stripe, .slack: "the header \(signatureHeader) and a timestamp, signed with"
     }
   }
 }

@@ -59,6 +59,8 @@ extension Refusal {
       "a handler or a command is required"
     case .required: "a value is required"
     case .badLaunch(_, let rule, let text): rule.sentence(about: quoted(text))
+    case .badPointer(let field, let text) where field.contains("dedup/by/") && !text.hasPrefix("/"):
+      "invalid value \(quoted(text)): use a JSON pointer or, from machine version 11 on, headers.NAME"
     case .badPointer(_, let text):
       """
       invalid JSON pointer \(quoted(text)): it must start with '/', as in '/vm/name', and '~' \

@@ -108,7 +108,7 @@ struct ManifestObject {
     return items.compactMap(\.text)
   }
 
-  func pointers(_ name: String) throws(Refusal) -> [String] {
+  func pointers(_ name: String, or isAllowed: (String) -> Bool) throws(Refusal) -> [String] {
     guard case .pointers(let max) = part.value(of: name), let value = value(name) else { return [] }
     guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
     guard items.count <= max else { throw .tooMany(field(name), count: items.count, maximum: max) }
@@ -116,7 +116,7 @@ struct ManifestObject {
     for (index, item) in items.enumerated() {
       let path = "\(field(name))/\(index)"
       guard let text = item.text else { throw .wrongType(path, expected: .string) }
-      try IndexedLabelValidation.check(pointer: text, path)
+      if !isAllowed(text) { try IndexedLabelValidation.check(pointer: text, path) }
       pointers.append(text)
     }
     return pointers

@@ -9,8 +9,7 @@ struct ModuleRoute: Sendable, Hashable {
   var role = Access.Role.publisher
   /// A JSON pointer to the event's key in the payload, or empty if there is no key.
   var keyPointer: String
-  /// JSON pointers to the values that identify a duplicate call, or empty to compare the whole
-  /// payload.
+  /// The values that identify a duplicate call, as JSON pointers or `headers.NAME`.
   var dedupPointers: [String] = []
   /// The deduplication window, or zero if every call publishes an event.
   var dedupWindow = TimeSpan.zero
@@ -29,7 +28,9 @@ struct ModuleRoute: Sendable, Hashable {
   /// The bit in the stored role that indicates that the fields of machine version 10 follow.
   private static let headersBit: UInt64 = 0x200
   private static let maxHeaders = 32
-  private static let schemes = ["hmac", "gitlab-token", "standard-webhooks"]
+  private static let firstSchemes = ["hmac", "gitlab-token", "standard-webhooks"]
+  private static let schemes = firstSchemes + ["stripe", "slack", "svix"]
+  private static let headerPrefix = "headers."
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
   static let keys = [
@@ -69,8 +70,8 @@ struct ModuleRoute: Sendable, Hashable {
   ]
   static let dedupKeys = [
     ManifestKey(
-      "by", .pointers(max: 8), "the whole body",
-      "JSON pointers to the values that identify a duplicate call."),
+      "by", .pointers(max: 8), "the signed message ID, or else the whole body",
+      "The values that identify a duplicate call. `headers.NAME` selects an HTTP header."),
     ManifestKey(
       "window", .duration(maximum: .hours(24)), "5m",
       "How long after the first call an identical call counts as a duplicate."),
@@ -96,7 +97,12 @@ struct ModuleRoute: Sendable, Hashable {
     try readScheme(item)
     try readHeaders(item)
     guard let dedup = try item.object("dedup") else { return }
-    dedupPointers = try dedup.pointers("by")
+    dedupPointers = try dedup.pointers("by") {
+      item.version.follows(.hookSenders) && ModuleRoute.header(in: $0) != nil
+    }
+    for name in dedupPointers.compactMap(ModuleRoute.header) {
+      try check(header: name, dedup.field("by"))
+    }
     dedupWindow = try dedup.duration("window", min: .milliseconds(1)) ?? .seconds(300)
   }
 
@@ -123,13 +129,18 @@ struct ModuleRoute: Sendable, Hashable {
       }
       timestampHeader = name
     }
-    switch try item.string("signatureScheme") ?? "hmac" {
-    case "hmac": return
+    let word = try item.string("signatureScheme") ?? "hmac"
+    let known = item.version.follows(.hookSenders) ? Self.schemes : Self.firstSchemes
+    if !known.contains(word) { throw .unknownMember(item.field("signatureScheme"), allowed: known) }
+    switch word {
     case "gitlab-token":
       (signatureScheme, signatureHeader) = (.gitlabToken, HookHeaders.gitLabToken)
     case "standard-webhooks":
       (signatureScheme, signatureHeader) = (.standardWebhooks, HookHeaders.standardSignature)
-    default: throw .unknownMember(item.field("signatureScheme"), allowed: ModuleRoute.schemes)
+    case "stripe": (signatureScheme, signatureHeader) = (.stripe, HookHeaders.stripeSignature)
+    case "slack": (signatureScheme, signatureHeader) = (.slack, HookHeaders.slackSignature)
+    case "svix": (signatureScheme, signatureHeader) = (.svix, HookHeaders.svixSignature)
+    default: return
     }
     for key in ["signatureHeader", "timestampHeader"] where item.gives(key) {
       throw .exclusive(item.field(key), other: "signatureScheme")
@@ -141,18 +152,18 @@ struct ModuleRoute: Sendable, Hashable {
     guard names.count <= ModuleRoute.maxHeaders else {
       throw .tooMany(item.field("headers"), count: names.count, maximum: ModuleRoute.maxHeaders)
     }
-    // With a stored signature, anyone who can read the event could repeat the call.
-    let forbidden =
-      HookHeaders.credentials + [HookHeaders.gitLabToken, signatureHeader.lowercased()]
     for (index, name) in names.enumerated() {
-      let field = item.field("headers/\(index)")
-      try Bounds.check(text: name, field, Bounds.labelKey)
-      guard HookSignature.isHeader(name) else { throw .badName(field, kind: .header, name: name) }
-      if forbidden.contains(name.lowercased()) {
-        throw .badName(field, kind: .keptHeader, name: name)
-      }
+      try check(header: name, item.field("headers/\(index)"))
       headers.append(name.lowercased())
     }
+  }
+
+  private func check(header name: String, _ field: String) throws(Refusal) {
+    try Bounds.check(text: name, field, Bounds.labelKey)
+    guard HookSignature.isHeader(name) else { throw .badName(field, kind: .header, name: name) }
+    // With a stored signature, anyone who can read the event could repeat the call.
+    let proofs = HookHeaders.credentials + [HookHeaders.gitLabToken, signatureHeader.lowercased()]
+    if proofs.contains(name.lowercased()) { throw .badName(field, kind: .keptHeader, name: name) }
   }
 
   /// Returns the headers of an event, sorted by name. A sender cannot be asked to change its
@@ -222,23 +233,54 @@ struct ModuleRoute: Sendable, Hashable {
     return key.prefix(bytes: ReportRules.maxEventKeyBytes - hash.utf8.count - 1) + "~" + hash
   }
 
+  /// The location of the message ID that the sender signs and keeps in its retries.
+  private var messageID: [String] {
+    switch signatureScheme {
+    case .standardWebhooks: [ModuleRoute.headerPrefix + HookHeaders.standardID]
+    case .svix: [ModuleRoute.headerPrefix + HookHeaders.svixID]
+    case .stripe: ["/id"]
+    case .slack: ["/event_id"]
+    default: []
+    }
+  }
+
+  /// The lower-case names of the headers that `fingerprint` reads.
+  var dedupHeaders: [String] {
+    (dedupPointers + messageID).compactMap { ModuleRoute.header(in: $0)?.lowercased() }
+  }
+
+  private static func header(in source: String) -> String? {
+    guard source.utf8.starts(with: headerPrefix.utf8) else { return nil }
+    return String(decoding: source.utf8.dropFirst(headerPrefix.utf8.count), as: UTF8.self)
+  }
+
   /// Returns a hash that is equal for a call and its duplicates, or nil if the route does not
-  /// deduplicate. If the body has none of the values, the whole body is hashed, because otherwise
-  /// all such calls would be duplicates of the first.
-  func fingerprint(of new: NewEvent, module: RecordID) -> Hash128? {
+  /// deduplicate. If the call has none of the values, its message ID or its whole body is hashed,
+  /// because otherwise all such calls would be duplicates of the first.
+  func fingerprint(of new: NewEvent, module: RecordID, header: (String) -> String?) -> Hash128? {
     guard dedupWindow > .zero else { return nil }
-    let values = dedupPointers.map { ModuleRoute.value(at: $0, in: new.payload) }
+    func value(_ source: String) -> Bytes {
+      guard let name = Self.header(in: source) else {
+        return Self.value(at: source, in: new.payload)
+      }
+      return Bytes((header(name.lowercased()) ?? "").utf8)
+    }
+    let values = dedupPointers.map(value)
     var record = RecordWriter()
     record.texts([name, event, new.key])
     for value in values { record.hash(Hash128(of: value)) }
-    if values.allSatisfy(\.isEmpty) {
-      record.hash(Hash128(of: new.payload))
-    } else {
+    // A header beside pointers may be only the kind of the call, so it cannot replace their values.
+    let inBody = zip(dedupPointers, values).filter { Self.header(in: $0.0) == nil }.map { $0.1 }
+    if !(inBody.isEmpty ? values : inBody).allSatisfy(\.isEmpty) {
       // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
       // kind, because no signature covers these headers.
       for header in new.headers where HookHeaders.alwaysKept.contains(header.key) {
         record.text(header.value)
       }
+    } else if let id = messageID.first.map(value), !id.isEmpty {
+      record.hash(Hash128(of: id, seed: 1))
+    } else {
+      record.hash(Hash128(of: new.payload))
     }
     return Hash128(of: record.bytes, seed: module.rawValue)
   }

@@ -11,16 +11,25 @@ extension StateMachine {
     try Bounds.check(text: request.key, "key", ReportRules.maxEventKeyBytes)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
+    func header(_ name: String) -> String? {
+      request.headers.first { $0.key.utf8.elementsEqual(name.utf8) }?.value
+    }
     if version.follows(.hookHeaders) {
       // A deploy may have changed the route since `Services` selected the headers.
-      new.headers = ModuleRoute.keptHeaders(route.headers) { name in
-        request.headers.first { $0.key.utf8.elementsEqual(name.utf8) }?.value
-      }
+      new.headers = ModuleRoute.keptHeaders(route.headers, value: header)
       new.hasHTTPHeaders = !new.headers.isEmpty
     }
-    let fingerprint = route.fingerprint(of: new, module: module.id)
+    let fingerprint = route.fingerprint(of: new, module: module.id) {
+      version.follows(.hookSenders) ? header($0) : nil
+    }
     if let fingerprint {
-      if let first = hookCalls.find(fingerprint, at: time) {
+      var first = hookCalls.find(fingerprint, at: time)
+      if first == nil, route.dedupHeaders == [HookHeaders.standardID] {
+        // The calls before an upgrade to machine version 11 were recorded without their message IDs.
+        let earlier = route.fingerprint(of: new, module: module.id) { _ in nil }
+        first = earlier.flatMap { hookCalls.find($0, at: time) }
+      }
+      if let first {
         let item = PublishEventsResponse.Item(
           id: first.event.text, offset: first.offset, duplicate: true)
         return answer(output) { PublishEventsResponse(items: [item]).encoded() }
@@ -77,14 +86,18 @@ extension StateMachine {
     try? openRoute(request).route.event
   }
 
-  /// Returns the headers that the event of a call would keep.
+  /// Returns the headers that the event of a call would keep, and those that identify the call.
   public func keptHeaders(of request: CallHookRequest, among headers: HookHeaders) -> [Label] {
     guard version.follows(.hookHeaders) else { return [] }
     // An earlier entry that is not applied yet may create or enable the route.
     let route = modules.index(nameOrID: request.module).flatMap {
       modules.modules[$0].routes.first { $0.name == request.route }
     }
-    return ModuleRoute.keptHeaders(route?.headers ?? []) { headers[$0] }
+    let whole = Set(version.follows(.hookSenders) ? route?.dedupHeaders ?? [] : [])
+    return ModuleRoute.keptHeaders(route?.headers ?? []) { whole.contains($0) ? nil : headers[$0] }
+      + whole.sorted().compactMap { name in
+        headers[name].map { Label(name, $0.prefix(bytes: HookHeaders.maxBytes)) }
+      }
   }
 
   /// The caller needs the route's role over the module, or over the event's name.

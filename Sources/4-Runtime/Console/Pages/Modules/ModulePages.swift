@@ -1,3 +1,4 @@
+import Client
 import Messages
 import Units
 
@@ -109,8 +110,7 @@ enum ModulePages {
       "routes",
       ["Route", .init("Publishes", .named), .init("Role", .named), .init("Endpoint", .wide)])
     for route in module.routes {
-      let equal =
-        route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
+      let equal = route.dedupText
       let about = HTML.line(
         .excerpt(route.description),
         route.secret.isEmpty ? nil : "signature in \(HTML.code(route.signatureHeader))",

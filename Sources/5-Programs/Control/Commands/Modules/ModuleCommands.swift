@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import Client
 internal import Messages
 internal import Units
 internal import YAML
@@ -31,8 +32,7 @@ enum ModuleText {
   }
 
   static func line(_ route: Module.Route, of module: String) -> String {
-    let equal =
-      route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
+    let equal = route.dedupText
     let parts = [
       "POST /api/v1/modules/\(module)/hooks/\(route.route)", "publishes \(route.event)",
       route.secret.isEmpty

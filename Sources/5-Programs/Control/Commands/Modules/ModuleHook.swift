@@ -14,6 +14,7 @@ struct ModuleHook: ClusterCommand {
         clusterctl module hook deploys done --payload '{"build":412}' \\
           --idempotency-key build-412
       """)
+  private static let schemes = "hmac, gitlab-token, standard-webhooks, stripe, slack or svix"
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the module.", completion: Completion.modules) var module: String
@@ -36,7 +37,7 @@ struct ModuleHook: ClusterCommand {
   var signatureHeader = HookSignature.defaultHeader
   @Option(
     help: .init(
-      "The route's signature scheme: hmac, gitlab-token or standard-webhooks.", valueName: "scheme")
+      "The route's signature scheme: \(schemes).", valueName: "scheme")
   )
   var signatureScheme = "hmac"
   @Option(
@@ -59,9 +60,12 @@ struct ModuleHook: ClusterCommand {
     case "hmac": return .hmac(header: signatureHeader, timestampHeader: timestampHeader ?? "")
     case "gitlab-token": return .gitLabToken
     case "standard-webhooks": return .standardWebhooks
+    case "stripe": return .stripe
+    case "slack": return .slack
+    case "svix": return .svix
     default:
       throw Problem(
-        "invalid --signature-scheme '\(signatureScheme)': use hmac, gitlab-token or standard-webhooks",
+        "invalid --signature-scheme '\(signatureScheme)': use \(ModuleHook.schemes)",
         status: .usage)
     }
   }
@@ -78,6 +82,12 @@ struct ModuleHook: ClusterCommand {
           "the value of --signature-header is not a valid HTTP header name", status: .usage)
       }
       var signed = HookHeaders()
+      // The signature covers a message ID, and the node would join two copies of its header.
+      let ids = [HookHeaders.standardID, HookHeaders.svixID]
+      for one in request.headers where ids.contains(one.key.lowercased()) {
+        signed.add(one.key, one.value)
+      }
+      request.headers.removeAll { signed[$0.key] != nil }
       try scheme().sign(
         request.payload, &signed, secret: SecretInput.read(signWith), now: TimeText.now())
       metadata[HookHeaders.metadataKey] = signed.metadata
