@@ -116,7 +116,7 @@ class Context(Generic[Payload, Config]):
     """Provides a handler's input, and the methods with which it reports to the cluster.
 
     If the function's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the
-    JSON is converted to those types. A unit test can create `Context(payload, config)` and set other members.
+    JSON is converted to those types. A unit test can create `Context(payload, config)`.
     """
 
     def __init__(self, payload: Any = None, config: Any = None) -> None:

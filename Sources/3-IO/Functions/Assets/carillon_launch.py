@@ -357,7 +357,7 @@ def find_files() -> list[Any]:
 
 def flush(own: list[Any]) -> None:
     """Writes all buffers, as the end of a script does. Formats such as gzip must be closed for that."""
-    files = [*own, *(file() for file in SHARED_FILES), sys.stdout, sys.stderr]
+    files = [*own, *(file() for file in SHARED_FILES), sys.stdout, sys.stderr, sys.__stdout__]
     wrappers = [file for file in reversed(own) if type(file).__module__ != "_io"]
     failure = None
     for method, group in ("flush", files), ("close", wrappers), ("flush", files):
@@ -394,6 +394,7 @@ def end(status: int) -> NoReturn:
 def main() -> None:
     root, file, name = os.path.realpath(sys.argv[1]), sys.argv[2], sys.argv[3]
     os.environ[COMPILED_VARIABLE] = "".join(sys.argv[4:])
+    gc.freeze()  # `find_files` then skips the objects of Python itself.
     sys.argv = [f"{root}/{file}"]
     try:
         run(root, file, name)
