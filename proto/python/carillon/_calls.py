@@ -45,18 +45,27 @@ class Caller:
         endpoints: str | Sequence[str] | None = None,
         *,
         timeout: Seconds = 30,
+        idempotency_ttl: Seconds | None = None,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a client. It connects on the first call.
 
         `endpoints` lists the nodes as HOST:PORT, and defaults to `CARILLON_ENDPOINTS`.
         `timeout` is the time for which each call is retried, unless the call has a `call_timeout`.
+        `idempotency_ttl` is how long the cluster keeps an `idempotency_key`, unless the call says otherwise.
         """
         self._timeout = _positive(timeout, "timeout")
+        self._key_ttl = (
+            None if idempotency_ttl is None else _positive(idempotency_ttl, "idempotency_ttl")
+        )
         self._nodes = Nodes(endpoints, credentials)
 
     def _seconds(self, call_timeout: Seconds | None) -> float:
         return self._timeout if call_timeout is None else _positive(call_timeout, "call_timeout")
+
+    def _ttl_header(self, ttl: Seconds | None) -> tuple[tuple[str, str], ...]:
+        seconds = self._key_ttl if ttl is None else _positive(ttl, "idempotency_ttl")
+        return (("idempotency-ttl", f"{math.ceil(seconds)}s"),) if seconds else ()
 
 
 def _positive(timeout: Seconds, name: str) -> float:
@@ -74,6 +83,7 @@ def retried(
     key: str | None = None,
     patience: float = FIRST_PATIENCE,
     on_outage: Callable[[Exception], None] | None = None,
+    headers: tuple[tuple[str, str], ...] = (),
 ) -> Steps[Response]:
     # Requests with the same idempotency key must have identical bytes, even across processes.
     body = request.SerializeToString(deterministic=True)
@@ -87,6 +97,7 @@ def retried(
     elif method.needs_key:
         keys = (("idempotency-key", uuid.uuid4().hex), ("idempotency-ttl", f"{int(timeout) + 60}s"))
     start, pause, has_warned = time.monotonic(), 0.02, False
+    may_omit_key = key is None and method.needs_key
     while True:
         address = nodes.preferred
         left = start + timeout - time.monotonic()
@@ -94,7 +105,7 @@ def retried(
             nodes.channel(address).unary_unary(method.path),
             body,
             min(patience, left),
-            keys + nodes.metadata(),
+            keys + headers + nodes.metadata(),
         )
         if call.code() == grpc.StatusCode.OK:
             nodes.members.follow(trailers(call).get("carillon-leader", ""))
@@ -104,6 +115,17 @@ def retried(
             nodes.avoid(address, error)
             if on_outage:
                 on_outage(error)
+            # The write may have taken effect, so it can be repeated only with its key.
+            may_omit_key = False
+            if method.needs_key and not keys:
+                raise error
+        elif error.reason == "IDEMPOTENCY_WINDOW_FULL" and may_omit_key:
+            nodes.warn(
+                "the cluster's table of idempotency keys is full, so writes are not retried in an "
+                "outage: pass idempotency_ttl with your own keys, or raise the setting idempotency_keys"
+            )
+            keys, may_omit_key, patience = (), False, timeout
+            continue
         elif error.retry_after is None:
             raise error
         if error.code == grpc.StatusCode.DEADLINE_EXCEEDED:

@@ -1,17 +1,17 @@
 from __future__ import annotations
 
 import contextlib
-import contextvars
 import functools
 import math
 import queue
 import threading
 import time
-from collections.abc import Callable, Sequence
-from dataclasses import replace
+from collections.abc import Callable, Iterator, Sequence
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from . import _deliveries as deliveries
+from . import _traces
 from ._calls import Caller, run
 from ._errors import Error
 from ._json import convert, declared_types
@@ -20,6 +20,7 @@ from ._reader import MAX_TIME, Reader, stop_all
 from ._service import Service
 from ._values import Delivery, Seconds, to_seconds
 from ._work.coroutines import Coroutines
+from ._work.threads import Threads
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -41,6 +42,21 @@ class Reject(Exception):
         self.delay, self.final = delay, final
 
 
+@dataclass
+class _Call:
+    """One call of a handler."""
+
+    #: The `count` of its delivery.
+    count: int
+    start: float = field(default_factory=time.monotonic)
+    ended: threading.Event = field(default_factory=threading.Event)
+    rejection: Reject | None = None
+
+    def settles(self, delivery: Delivery) -> bool:
+        """Whether this call has done the delivery's work. After a seek, the count starts again."""
+        return self.ended.is_set() and self.rejection is None and self.count < delivery.count
+
+
 class ConsumerRunner(Service[Delivery]):
     """Calls functions in this program for the events of consumers."""
 
@@ -51,18 +67,24 @@ class ConsumerRunner(Service[Delivery]):
         prefetch: int = 1,
         max_time: Seconds = MAX_TIME,
         drain_time: Seconds = 30,
+        cancel_tasks: bool = False,
+        reuse_threads: bool = False,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a runner. `prefetch` and `max_time` have the same meaning as in `Client.consume`.
 
-        When the runner is stopped, running handlers get `drain_time` to finish.
+        When the runner is stopped, running handlers get `drain_time` to finish. `cancel_tasks` and
+        `reuse_threads` have the same meaning as in `Worker`.
         """
-        super().__init__(drain_time)
+        super().__init__(drain_time, reuse_threads, cancel_tasks)
         self._credentials = credentials
         if has_endpoints(endpoints):
             self._caller = Caller(endpoints, **credentials)
         self._prefetch, self._max_time = prefetch, to_seconds(max_time, "max_time")
         self._handlers: dict[str, Callable[[Delivery], Any]] = {}
+        #: The newest call for each consumer and offset, until its outcome has been reported.
+        self._calls: dict[tuple[str, int], _Call] = {}
+        self._calls_lock = threading.Lock()
 
     @functools.cached_property
     def _caller(self) -> Caller:
@@ -84,7 +106,7 @@ class ConsumerRunner(Service[Delivery]):
 
         return register
 
-    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
         if not self._handlers:
             raise ValueError('the runner has no handlers: add one with @runner.handler("CONSUMER")')
         if not 1 <= concurrency <= _MAX_CONCURRENCY:
@@ -95,32 +117,73 @@ class ConsumerRunner(Service[Delivery]):
         failures: list[BaseException] = []
         abandoned = threading.Event()
 
+        def handle(delivery: Delivery, call: _Call) -> bool:
+            try:
+                call.rejection = self._process(
+                    delivery, types[delivery.consumer], coroutines, abandoned
+                )
+            except (
+                BaseException
+            ) as error:  # The exception's own methods are the handler's code too.
+                call.rejection = Reject(type(error).__name__)
+            call.ended.set()
+            return call.rejection is None
+
         def read(reader: Reader) -> None:
             try:
                 for delivery in reader:
-                    rejection = contextvars.Context().run(
-                        self._process, delivery, types[delivery.consumer], coroutines, abandoned
-                    )
-                    self._report(delivery, rejection, abandoned)
+                    with self._claim(delivery) as call:
+                        if abandoned.is_set():
+                            return
+                        if not call.ended.is_set():
+                            threads.start(functools.partial(handle, delivery, call))
+                            call.ended.wait()
+                        self._report(delivery, call.rejection, abandoned)
                     if abandoned.is_set():
                         return
             except BaseException as error:
                 failures.append(error)
 
-        threads: dict[Reader, threading.Thread] = {}
+        readers: dict[Reader, threading.Thread] = {}
         try:
             for name in [*self._handlers] * concurrency:
                 reader = Reader(self._caller._nodes, name, self._prefetch, self._max_time)
-                threads[reader] = threading.Thread(target=read, args=[reader], daemon=True)
-                threads[reader].start()
-            self._wait_for_drain(threads, failures)
+                readers[reader] = threading.Thread(target=read, args=[reader], daemon=True)
+                readers[reader].start()
+            self._wait_for_drain(readers, failures)
         finally:
             abandoned.set()
-            stop_all(threads)
-            for reader in threads:
+            stop_all(readers)
+            for reader in readers:
                 reader.close()
         if failures:
             raise failures[0]
+
+    @contextlib.contextmanager
+    def _claim(self, delivery: Delivery) -> Iterator[_Call]:
+        """Yields a new call, or an earlier one that has just processed the same event.
+
+        An event can be delivered again while its handler runs, if the runner could not extend it. The
+        new delivery then waits for that handler, unless the handler has exceeded `max_time`.
+        """
+        key = delivery.consumer, delivery.event.offset
+        while True:
+            with self._calls_lock:
+                call = self._calls.get(key)
+                if call and call.settles(delivery):
+                    break
+                left = call.start + self._max_time - time.monotonic() if call else 0
+                if call is None or call.ended.is_set() or left <= 0:
+                    call = self._calls[key] = _Call(delivery.count)
+                    break
+            if call.ended.wait(min(left, MAX_TIME)) and call.settles(delivery):
+                break
+        try:
+            yield call
+        finally:
+            with self._calls_lock:
+                if self._calls.get(key) is call:
+                    del self._calls[key]
 
     def _wait_for_drain(
         self, threads: dict[Reader, threading.Thread], failures: list[BaseException]
@@ -143,10 +206,15 @@ class ConsumerRunner(Service[Delivery]):
     ) -> Reject | None:
         event = delivery.event
         try:
-            if types:
-                event = replace(event, payload=convert(event.payload, types[0], "payload"))
+            _traces.adopt(delivery.traceparent)
+            try:
+                if types:
+                    event = replace(event, payload=convert(event.payload, types[0], "payload"))
+            except Exception as error:
+                self._show_to_hooks(error, delivery)
+                raise
             function = self._handlers[delivery.consumer]
-            self._call(function, replace(delivery, event=event), coroutines.wait)
+            self._call(function, replace(delivery, event=event), coroutines.wait, lambda _: None)
         except Reject as rejection:
             return rejection
         except BaseException as error:

@@ -45,7 +45,7 @@ class Context(Generic[Payload, Config]):
 
     If a handler's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the worker
     converts the JSON to those types. Functions in a module receive a context with the same interface,
-    except for `labels` and `enqueue`.
+    except for `labels`, `enqueue` and `mask`.
     """
 
     if not TYPE_CHECKING:
@@ -101,6 +101,9 @@ class Context(Generic[Payload, Config]):
         #: The attempt number, starting at 1.
         self.attempt = lease.attempt
         self.max_attempts = lease.max_attempts
+        #: Whether no retry is left if this attempt fails. Snoozed and lost attempts use no retry, so
+        #: `attempt` can exceed `max_attempts`.
+        self.is_last_attempt = lease.attempt - lease.uncounted_attempts >= lease.max_attempts
         #: The error of the previous attempt, or "" if there is none.
         self.last_error = lease.last_error
         #: The W3C trace context, or "" if there is none.
@@ -126,6 +129,10 @@ class Context(Generic[Payload, Config]):
     def log(self, *values: object) -> None:
         """Writes one line to the attempt's log, like `print`."""
         self._attempt.write(" ".join(map(str, values)) + "\n", api.LogLine.STDOUT)
+
+    def mask(self, text: str) -> str:
+        """Returns the text as the log would show it, without secrets and credentials."""
+        return self._attempt.masker.text(text)
 
     def secret(self, name: str) -> str:
         """Returns a secret's value. Raises `LookupError` unless the job lists the secret."""
@@ -180,7 +187,8 @@ class Context(Generic[Payload, Config]):
     def enqueue(self, job: str, payload: Any = None, **options: Unpack[EnqueueOptions]) -> None:
         """Enqueues a follow-up execution when the attempt completes. A failed attempt enqueues none."""
         request = with_payload(api.EnqueueRequest, payload, {"job": job, **options})
-        _mask(request, self._attempt.masker)
+        if self._secrets:
+            _reject_secrets(request, self._attempt.masker)
         size = self._event_bytes + request.ByteSize()
         if len(self._enqueues) >= _MAX_FOLLOW_UPS or size > _MAX_EVENT_BYTES:
             raise ValueError(
@@ -219,17 +227,23 @@ class Context(Generic[Payload, Config]):
             self.event = replace(self.event, payload=self.payload)
 
 
-def _mask(request: api.EnqueueRequest, masker: Masker) -> None:
-    """Masks secrets in the parts of a follow-up that hold free text."""
+def _reject_secrets(request: api.EnqueueRequest, masker: Masker) -> None:
+    """A follow-up must not store a secret, and would run with wrong input if the secret were masked."""
+    parts = {
+        name: encode(getattr(request, name), name)
+        for name in ("dedup_key", "concurrency_key", "fairness_key")
+    }
+    parts["labels"] = encode(dict(request.labels), "labels")
     if request.content_type in ("", "application/json"):
-        request.payload = masker.json(request.payload)
-    for name in "dedup_key", "concurrency_key", "fairness_key":
-        setattr(request, name, masker.secrets(getattr(request, name)))
-    labels = {masker.secrets(key): masker.secrets(value) for key, value in request.labels.items()}
-    request.labels.clear()
-    request.labels.update(labels)
+        parts["payload"] = request.payload
+    for name, data in parts.items():
+        if decode(masker.json(data), "") != decode(data, ""):
+            raise ValueError(
+                f"the follow-up {request.job!r} has a secret in its {name}: "
+                'add the secret to that job\'s "secrets" instead'
+            )
     for child in request.children:
-        _mask(child, masker)
+        _reject_secrets(child, masker)
 
 
 def _delay(seconds: float | timedelta, min_seconds: float) -> Duration | None:

@@ -112,5 +112,10 @@ def parsed(consumer: str, delivery: api.Delivery) -> Delivery:
         headers=dict(source.headers),
     )
     return Delivery(
-        consumer, event, delivery.token, delivery.count, time_of(delivery.deadline_time)
+        consumer,
+        event,
+        delivery.token,
+        delivery.count,
+        time_of(delivery.deadline_time),
+        source.trace.traceparent,
     )

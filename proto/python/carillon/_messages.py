@@ -34,12 +34,23 @@ ALIASES = {
     "EnqueueRequest": {**_ATTEMPT_NAMES, "not_before": "not_before_time"},
     "EventDraft": {"not_before": "not_before_time"},
 }
-#: Options of Celery, and the names that an error suggests for them.
-_CELERY_NAMES = {
-    "countdown": "delay",
-    "eta": "not_before",
-    "time_limit": "timeout",
-    "rate_limit": "rate",
+#: Options of Celery and BullMQ, each with the option that an error suggests and how that one differs.
+_FOREIGN_NAMES = {
+    "countdown": ("delay", ""),
+    "eta": ("not_before", ""),
+    "expires": ("start_within", ""),
+    "time_limit": ("timeout", ""),
+    "soft_time_limit": ("timeout", ""),
+    "rate_limit": ("rate", ""),
+    "limiter": ("rate", ""),
+    "max_retries": ("retries", ""),
+    "attempts": ("retries", ", which does not count the first attempt"),
+    "max_attempts": ("retries", ", which does not count the first attempt"),
+    "backoff": ("retry", ", which has the member 'backoff'"),
+    "retry_backoff": ("retry", ", which has the member 'backoff'"),
+    "job_id": ("dedup_key", ""),
+    "jobId": ("dedup_key", ""),
+    "repeat": ("schedule", ""),
 }
 #: The field that is meant if a single value stands in place of a message.
 _MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretReference": "name"}
@@ -56,10 +67,10 @@ def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:
     aliases = ALIASES.get(message.DESCRIPTOR.name, {})
     for name in sorted(fields, key=aliases.__contains__):
         if name not in known and name not in aliases:
-            similar = difflib.get_close_matches(
-                _CELERY_NAMES.get(name, name), [*aliases, *known], 1
-            )
-            hint = f": did you mean {similar[0]!r}?" if similar else ""
+            meant, remark = _FOREIGN_NAMES.get(name, (name, ""))
+            # A lower cutoff suggests unrelated options, such as `parent` for `traceparent`.
+            similar = difflib.get_close_matches(meant, [*aliases, *known], 1, cutoff=0.75)
+            hint = f": did you mean {similar[0]!r}{remark}?" if similar else ""
             raise TypeError(f"unknown option {prefix + name!r}{hint}")
         if fields[name] is None:
             continue

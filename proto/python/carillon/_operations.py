@@ -12,7 +12,7 @@ from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from . import api
+from . import _traces, api
 from ._calls import Caller, Steps, retried
 from ._errors import Error, ExecutionFailed
 from ._json import dumps
@@ -37,6 +37,8 @@ def call(
     request: Request,
     *,
     idempotency_key: str | int | UUID | None = None,
+    idempotency_ttl: Seconds | None = None,
+    traceparent: str | None = None,
     call_timeout: Seconds | None = None,
 ) -> Steps[Response]:
     """Calls any unary API method.
@@ -49,7 +51,10 @@ def call(
         )
     timeout = self._seconds(call_timeout)
     key = None if idempotency_key is None else text(idempotency_key, "idempotency_key")
-    response = yield from retried(self._nodes, method, request, timeout, key)
+    headers = _traces.metadata(traceparent)
+    if key is not None:
+        headers += self._ttl_header(idempotency_ttl)
+    response = yield from retried(self._nodes, method, request, timeout, key, headers=headers)
     if method.needs_key:
         for warning in getattr(response, "warnings", ()):
             self._nodes.warn(warning)
@@ -62,12 +67,21 @@ def enqueue(
     payload: Any = None,
     *,
     idempotency_key: str | int | UUID | None = None,
+    idempotency_ttl: Seconds | None = None,
+    traceparent: str | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[str]:
     """Enqueues an execution of the job, and returns its ID."""
     submission = yield from submit(
-        self, job, payload, idempotency_key=idempotency_key, call_timeout=call_timeout, **options
+        self,
+        job,
+        payload,
+        idempotency_key=idempotency_key,
+        idempotency_ttl=idempotency_ttl,
+        traceparent=traceparent,
+        call_timeout=call_timeout,
+        **options,
     )
     return submission.execution
 
@@ -78,13 +92,17 @@ def submit(
     payload: Any = None,
     *,
     idempotency_key: str | int | UUID | None = None,
+    idempotency_ttl: Seconds | None = None,
+    traceparent: str | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[Submission]:
     """Like `enqueue`, but also tells whether the request was deduplicated."""
     request = with_payload(api.EnqueueRequest, payload, {"job": job, **options})
     method, parts = api.ExecutionService.Enqueue, [(request, payload)]
-    answer = yield from _send(self, method, request, parts, idempotency_key, call_timeout)
+    answer = yield from _send(
+        self, method, request, parts, idempotency_key, idempotency_ttl, traceparent, call_timeout
+    )
     disposition = api.EnqueueResponse.Disposition.Name(answer.disposition)
     return Submission(answer.execution, disposition in ("CREATED", "AFTER"), disposition)
 
@@ -95,6 +113,8 @@ def enqueue_many(
     payloads: Iterable[Any],
     *,
     idempotency_key: str | int | UUID | None = None,
+    idempotency_ttl: Seconds | None = None,
+    traceparent: str | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EnqueueOptions],
 ) -> Steps[list[str]]:
@@ -106,7 +126,9 @@ def enqueue_many(
     if not parts:
         return []
     method = api.ExecutionService.EnqueueBatch
-    answer = yield from _send(self, method, batch, parts, idempotency_key, call_timeout)
+    answer = yield from _send(
+        self, method, batch, parts, idempotency_key, idempotency_ttl, traceparent, call_timeout
+    )
     return [response.execution for response in answer.responses]
 
 
@@ -169,6 +191,8 @@ def publish(
     key: str | int | UUID = "",
     delay: Seconds | None = None,
     idempotency_key: str | int | UUID | None = None,
+    idempotency_ttl: Seconds | None = None,
+    traceparent: str | None = None,
     call_timeout: Seconds | None = None,
     **options: Unpack[EventOptions],
 ) -> Steps[str]:
@@ -184,7 +208,9 @@ def publish(
     event = with_payload(api.EventDraft, payload, {"name": name, "key": key, **options})
     request = api.PublishEventsRequest(events=[event])
     method, parts = api.EventService.PublishEvents, [(request.events[0], payload)]
-    answer = yield from _send(self, method, request, parts, idempotency_key, call_timeout)
+    answer = yield from _send(
+        self, method, request, parts, idempotency_key, idempotency_ttl, traceparent, call_timeout
+    )
     return answer.items[0].id
 
 
@@ -194,25 +220,39 @@ def _send(
     request: Request,
     parts: Iterable[tuple[api.EnqueueRequest | api.EventDraft, Any]],
     key: str | int | UUID | None,
+    ttl: Seconds | None,
+    traceparent: str | None,
     timeout: Seconds | None,
 ) -> Steps[Response]:
     """Sends a request. `parts` are its messages that have a payload, each with the payload's value.
 
     The cluster compares the bytes of requests that have the same key, so their members are sorted.
     """
+
+    def send(one: Request) -> Steps[Response]:
+        return call(
+            self,
+            method,
+            one,
+            idempotency_key=key,
+            idempotency_ttl=ttl,
+            traceparent=traceparent,
+            call_timeout=timeout,
+        )
+
     if key is None:
-        return (yield from call(self, method, request, call_timeout=timeout))
+        return (yield from send(request))
     unsorted = deepcopy(request)
     for part, value in parts:
         if part.payload and not isinstance(value, bytes):
             part.payload = dumps(json.loads(part.payload, object_hook=_sorted))
     try:
-        return (yield from call(self, method, request, idempotency_key=key, call_timeout=timeout))
+        return (yield from send(request))
     except Error as error:
         if error.reason != "IDEMPOTENCY_KEY_REUSED" or request == unsorted:
             raise
     # The first request may have come from release 0.3.0 of the library, which does not sort.
-    return (yield from call(self, method, unsorted, idempotency_key=key, call_timeout=timeout))
+    return (yield from send(unsorted))
 
 
 def _sorted(members: dict[str, Any]) -> dict[str, Any]:

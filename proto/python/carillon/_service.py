@@ -11,20 +11,32 @@ from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Generic, TypeVar
 
+from ._calls import T
 from ._values import Seconds, to_seconds
 from ._work import signals
 from ._work.coroutines import Coroutines
+from ._work.threads import Threads
 
 Argument = TypeVar("Argument")
 Hook = Callable[[Argument], contextlib.AbstractContextManager[Any]]
+AsyncHook = Callable[[Argument], contextlib.AbstractAsyncContextManager[Any]]
+_SUPPRESSED = "a hook suppressed the exception of another hook"
 
 
 class Service(abc.ABC, Generic[Argument]):
     """How `Worker` and `ConsumerRunner` start, call their handlers and stop."""
 
-    def __init__(self, drain_time: Seconds, shares_loop: bool = True) -> None:
+    def __init__(
+        self,
+        drain_time: Seconds,
+        reuses_threads: bool,
+        cancels_tasks: bool,
+        shares_loop: bool = True,
+    ) -> None:
         self._drain_time, self._shares_loop = to_seconds(drain_time, "drain_time"), shares_loop
+        self._reuses_threads, self._cancels_tasks = reuses_threads, cancels_tasks
         self._hooks: list[Hook[Argument]] = []
+        self._async_hooks: list[AsyncHook[Argument]] = []
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
         self._running = threading.Lock()
 
@@ -35,9 +47,22 @@ class Service(abc.ABC, Generic[Argument]):
         """
         if inspect.isgeneratorfunction(hook) or inspect.isasyncgenfunction(inspect.unwrap(hook)):
             raise TypeError(
-                "around needs a function that is not async and has @contextlib.contextmanager"
+                "around needs a function that is not async and has @contextlib.contextmanager; "
+                "use around_async for an async one"
             )
         self._hooks.append(hook)
+        return hook
+
+    def around_async(self, hook: AsyncHook[Argument]) -> AsyncHook[Argument]:
+        """Like `around`, but for an asynchronous context manager, and only for `async` handlers.
+
+        The context manager runs in the handler's own task, inside the hooks of `around`.
+        """
+        if inspect.isasyncgenfunction(hook) or inspect.isgeneratorfunction(inspect.unwrap(hook)):
+            raise TypeError(
+                "around_async needs an async function that has @contextlib.asynccontextmanager"
+            )
+        self._async_hooks.append(hook)
         return hook
 
     def run(self, concurrency: int = 4) -> None:
@@ -78,15 +103,17 @@ class Service(abc.ABC, Generic[Argument]):
         )
 
     @abc.abstractmethod
-    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
         """Runs handlers until a drain time arrives in `_stops` and the drain is over."""
 
     def _run(self, concurrency: int, loop: asyncio.AbstractEventLoop | None) -> None:
         if not self._running.acquire(blocking=False):
             raise RuntimeError(f"the {type(self).__name__} is already running")
         try:
-            with contextlib.closing(Coroutines(loop, self._shares_loop)) as coroutines:
-                self._work(concurrency, coroutines)
+            coroutines = Coroutines(loop, self._shares_loop, self._cancels_tasks)
+            threads = Threads(self._reuses_threads)
+            with contextlib.closing(coroutines), contextlib.closing(threads):
+                self._work(concurrency, coroutines, threads)
         finally:
             self._stops = queue.SimpleQueue()
             self._running.release()
@@ -107,19 +134,45 @@ class Service(abc.ABC, Generic[Argument]):
         function: Callable[[Argument], Any],
         argument: Argument,
         wait: Callable[[Awaitable[Any]], Any],
-    ) -> Any:
+        finish: Callable[[Any], T],
+    ) -> T:
+        """Calls the handler, and `finish` with its result, inside the hooks."""
         failure: BaseException | None = None
         with contextlib.ExitStack() as hooks:
             for hook in self._hooks:
                 hooks.enter_context(hook(argument))
             try:
                 value = function(argument)
-                return wait(value) if value is not None and inspect.isawaitable(value) else value
+                if value is not None and inspect.isawaitable(value):
+                    value = wait(self._await(value, argument) if self._async_hooks else value)
+                return finish(value)
             except BaseException as error:
                 failure = error
                 raise
         # A hook that only reports an exception must not turn the failure into a success.
-        raise failure or RuntimeError("a hook suppressed the exception of another hook")
+        raise failure or RuntimeError(_SUPPRESSED)
+
+    async def _await(self, awaitable: Awaitable[Any], argument: Argument) -> Any:
+        failure: BaseException | None = None
+        async with contextlib.AsyncExitStack() as hooks:
+            if inspect.iscoroutine(awaitable):
+                hooks.callback(awaitable.close)  # It is never awaited if a hook fails.
+            for hook in self._async_hooks:
+                await hooks.enter_async_context(hook(argument))
+            try:
+                return await awaitable
+            except BaseException as error:
+                failure = error
+                raise
+        raise failure or RuntimeError(_SUPPRESSED)
+
+    def _show_to_hooks(self, error: Exception, argument: Argument) -> None:
+        """Lets the hooks see why a payload does not fit. A hook may itself fail on such a payload."""
+        with contextlib.suppress(Exception), contextlib.ExitStack() as hooks:
+            for hook in self._hooks:
+                with contextlib.suppress(Exception):
+                    hooks.enter_context(hook(argument))
+            raise error
 
     def _signalled(self, is_repeat: bool) -> None:
         self.stop(0 if is_repeat else None)

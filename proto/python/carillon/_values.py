@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import math
+import re
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any, Generic, SupportsFloat, TypeVar, Union
@@ -23,6 +24,7 @@ else:
 
 #: A duration: a number of seconds, or a `timedelta`.
 Seconds = Union[float, timedelta]
+_UNSENDABLE = re.compile(r"[\0\ud800-\udfff]")
 
 
 @dataclass(frozen=True)
@@ -53,6 +55,8 @@ class Delivery(Generic[Payload]):
     count: int
     #: When the delivery times out unless it is extended.
     deadline: datetime = datetime.max.replace(tzinfo=timezone.utc)
+    #: The W3C trace context of the event, or "" if there is none.
+    traceparent: str = ""
 
 
 @dataclass(frozen=True)
@@ -101,7 +105,7 @@ def decode(data: bytes, content_type: str, absent: Any = None) -> Any:
 
 def sendable(text: str, max_bytes: int) -> str:
     """Truncates the text, and replaces NUL and lone surrogates, which the cluster rejects."""
-    return text.replace("\0", "\ufffd").encode(errors="replace")[:max_bytes].decode(errors="ignore")
+    return _UNSENDABLE.sub("\ufffd", text).encode()[:max_bytes].decode(errors="ignore")
 
 
 def seconds(span: Duration | Timestamp) -> float:

@@ -17,6 +17,8 @@ from ._work import output, records
 from ._work.coroutines import Coroutines
 from ._work.loop import Loop
 from ._work.runner import Handler, Runner
+from ._work.session import MAX_ABANDONED
+from ._work.threads import Threads
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -37,6 +39,9 @@ class Worker(Service[Context]):
         drain_time: Seconds = 30,
         capture_output: bool = True,
         share_loop: bool = True,
+        cancel_tasks: bool = False,
+        reuse_threads: bool = False,
+        max_abandoned: int = MAX_ABANDONED,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a worker for the given `queues`, or by default for all queues.
@@ -44,8 +49,14 @@ class Worker(Service[Context]):
         When the worker is stopped, running attempts get `drain_time` seconds to finish. With
         `capture_output`, anything that a handler prints or logs goes to its attempt's log.
         Without `share_loop`, `run` gives each attempt of an `async` handler its own event loop.
+        With `cancel_tasks`, `run` cancels the asyncio tasks that a failed handler has started.
+        With `reuse_threads`, a thread and its thread-local state serve attempts until one fails.
+        Up to `max_abandoned` handlers may keep running after their attempts without occupying a slot.
         """
-        super().__init__(drain_time, share_loop)
+        super().__init__(drain_time, reuse_threads, cancel_tasks, share_loop)
+        if max_abandoned < 0:
+            raise ValueError(f"max_abandoned must be 0 or more, not {max_abandoned!r}")
+        self._max_abandoned = max_abandoned
         # Unit tests import the file that registers the handlers, so only running needs endpoints.
         self._credentials = credentials
         self._nodes = Nodes(endpoints, credentials) if has_endpoints(endpoints) else None
@@ -72,7 +83,7 @@ class Worker(Service[Context]):
 
         return register
 
-    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
         if not self._handlers:
             raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
@@ -87,8 +98,10 @@ class Worker(Service[Context]):
         hello.MergeFrom(self._hello)
         host = hello.labels["host"] or hello.host
         handlers = {key: (one, declared_types(one, Context)) for key, one in self._handlers.items()}
-        runner = Runner(self._nodes, handlers, self._call, coroutines, self._captures_output, host)
+        runner = Runner(self._nodes, handlers, self, coroutines, self._captures_output, host)
         if self._captures_output:
             records.install()
         with output.captured() if self._captures_output else contextlib.nullcontext():
-            Loop(self._nodes, hello, runner.perform, self._stops).run()
+            Loop(
+                self._nodes, hello, runner.perform, self._stops, threads, self._max_abandoned
+            ).run()

@@ -35,6 +35,10 @@ class Attempt:
     #: The message that awaits a response. There is at most one, so logs and the result arrive in order.
     change: api.WorkRequest | None = None
     retry_time = math.inf
+    #: Why the cluster has no capacity for `change`, such as a full queue.
+    rejection: Error | None = None
+    #: The report for a cancellation that arrived after the handler had returned.
+    late_stop: api.WorkRequest | None = None
     sent_progress: tuple[int, str] | None = None
     seen_activity = 0
 
@@ -74,6 +78,8 @@ class Attempt:
     def reduced(self, end: api.WorkRequest, refusal: Error) -> api.WorkRequest | None:
         """Returns a simpler report to send after `end` was permanently rejected, or None if there is none."""
         if end.HasField("complete"):
+            if self.late_stop is not None and self.late_stop.fail.outcome == api.Attempt.CANCELLED:
+                return self.late_stop
             # The handler has done its work, which a retry would repeat.
             return self.failure("FAILED", refusal.message, refusal.reason, final=True)
         if end.fail.HasField("hold"):
@@ -82,4 +88,5 @@ class Attempt:
         if end.fail.reason == "REFUSED":
             return None
         error = f"{end.fail.error}; the cluster rejected the failure report: {refusal.message}"
-        return self.failure("FAILED", error, "REFUSED", final=end.fail.final or None)
+        retry = {name: getattr(end.fail, name)} if (name := end.fail.WhichOneof("next")) else {}
+        return self.failure(api.Attempt.Outcome.Name(end.fail.outcome), error, "REFUSED", **retry)

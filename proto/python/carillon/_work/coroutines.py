@@ -13,7 +13,7 @@ from typing import Any
 from .._nodes import logger
 
 _CLOSE_SECONDS = 2
-#: The tasks that the current handler has started. Only the library's own loop records them.
+#: The tasks that the current handler has started. They are recorded only with `cancels_tasks`.
 _started: contextvars.ContextVar[weakref.WeakSet[asyncio.Task[Any]]] = contextvars.ContextVar(
     "carillon_tasks"
 )
@@ -38,8 +38,10 @@ async def _cancel_started() -> None:
 class Coroutines:
     """Uses the program's event loop if there is one, and otherwise starts one when it is first needed."""
 
-    def __init__(self, loop: asyncio.AbstractEventLoop | None, shares_loop: bool) -> None:
-        self._loop, self._shares_loop = loop, shares_loop
+    def __init__(
+        self, loop: asyncio.AbstractEventLoop | None, shares_loop: bool, cancels_tasks: bool
+    ) -> None:
+        self._loop, self._shares_loop, self._cancels_tasks = loop, shares_loop, cancels_tasks
         self._lock = threading.Lock()
         self._thread: threading.Thread | None = None
         self._cancels: set[Callable[[], None]] = set()
@@ -102,7 +104,8 @@ class Coroutines:
     def _shared_loop(self) -> asyncio.AbstractEventLoop | None:
         if self._loop is None and self._shares_loop:
             loop = asyncio.new_event_loop()
-            loop.set_task_factory(_create_task)
+            if self._cancels_tasks:
+                loop.set_task_factory(_create_task)
             run = contextvars.Context().run
             thread = threading.Thread(None, run, "carillon_loop", (self._run, loop), daemon=True)
             thread.start()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import contextvars
 import logging
 import math
 import queue
@@ -23,6 +22,7 @@ from .._nodes import Nodes, logger
 from .attempt import Attempt
 from .session import Session
 from .streams import DirectStream, PublicStream, Stream, Unsupported
+from .threads import Threads
 
 _TICK = 0.05
 _GOODBYE_SECONDS = 2
@@ -50,9 +50,12 @@ class Loop:
         hello: api.Hello,
         perform: Callable[[Attempt], api.WorkRequest],
         stops: queue.SimpleQueue[float],
+        threads: Threads,
+        max_abandoned: int,
     ) -> None:
         self._nodes, self._name, self._perform, self._stops = nodes, hello.name, perform, stops
-        self._session = Session(hello, self._start, self._note)
+        self._session = Session(hello, self._start, self._note, max_abandoned)
+        self._threads = threads
         self._lock = threading.Lock()
         self._stream: Stream | None = None
         self._address = ""
@@ -64,8 +67,6 @@ class Loop:
         self._said: set[str] = set()
         self._pause = 0.02
         self._notes: queue.SimpleQueue[tuple[int, str] | None] = queue.SimpleQueue()
-        self._ready: queue.SimpleQueue[Attempt | None] = queue.SimpleQueue()
-        self._idle_threads = 0
 
     def run(self) -> None:
         """Runs the worker. The calling thread only logs, so blocked logging cannot delay heartbeats."""
@@ -82,7 +83,6 @@ class Loop:
                 self._session.forget(_now())
                 if self._stream:
                     self._stream.cancel()
-            self._ready.put(None)
             for thread in threads:
                 thread.join()
             self._nodes.stop_watching()
@@ -224,18 +224,16 @@ class Loop:
     # Handlers
 
     def _start(self, attempt: Attempt) -> None:
-        if self._idle_threads:
-            self._idle_threads -= 1
-        else:
-            self._spawn(self._handle)
-        self._ready.put(attempt)
+        self._threads.start(lambda: self._handle(attempt))
 
-    def _handle(self) -> None:
-        while attempt := self._ready.get():
-            end = contextvars.Context().run(self._perform, attempt)
+    def _handle(self, attempt: Attempt) -> bool:
+        try:
+            end = self._perform(attempt)
             with self._lock:
-                self._idle_threads += 1
                 self._session.finished(attempt, end, _now())
                 self._wake()
-            del attempt, end  # An idle thread keeps no payload or secret.
-        self._ready.put(None)
+            return attempt.stop is None and end.HasField("complete")
+        except BaseException as error:
+            self._failure = error
+            self._end()
+            return False

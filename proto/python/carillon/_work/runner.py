@@ -9,13 +9,14 @@ from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
 from typing import Any
 
-from .. import api
+from .. import _traces, api
 from .._calls import retried, run
 from .._context import Context
 from .._errors import Error
 from .._masking import Masker
 from .._method import Method, Request, Response
 from .._nodes import Nodes
+from .._service import Service
 from .._values import encode
 from . import output
 from .attempt import Attempt
@@ -24,9 +25,13 @@ from .coroutines import Coroutines
 Handler = Callable[[Context], Any]
 
 _LIBRARY = os.path.dirname(os.path.dirname(__file__)) + os.sep
-_MAX_RESULT_BYTES = 1 << 20
+_DEFAULT_RESULT_BYTES = 1 << 20
 _MAX_REPORT_BYTES = (4 << 20) - 1024
 _MAX_CHILDREN_BYTES = 64 << 20
+
+
+class UnusableResult(ValueError):
+    """Raised inside the hooks if a handler has returned a result that cannot be reported."""
 
 
 @dataclass
@@ -34,8 +39,8 @@ class Runner:
     nodes: Nodes
     #: Maps a module and a handler name to the function, and to the types of its payload and config.
     handlers: dict[tuple[str, str], tuple[Handler, tuple[Any, ...]]]
-    #: Calls a function inside the worker's hooks.
-    call: Callable[[Handler, Context, Callable[[Awaitable[Any]], Any]], Any]
+    #: The worker, which has the hooks.
+    service: Service[Context]
     coroutines: Coroutines
     captures_output: bool
     #: The worker's `host` label.
@@ -60,13 +65,8 @@ class Runner:
             output.current.set(attempt)
             if secrets:
                 output.with_secrets[attempt] = frozenset(secrets.values())
-        try:
-            if types:
-                context._convert(*types)
-            value = self.call(function, context, lambda awaitable: self._wait(awaitable, attempt))
-            end = _completion(attempt, context, value, function)
-        except BaseException as error:
-            end = attempt.failure("FAILED", _describe(error, attempt), **context._retry)
+        _traces.adopt(context.traceparent)
+        end = self._call(function, types, context, attempt)
         output.with_secrets.pop(attempt, None)
         if attempt.log:
             attempt.log.flush(is_cut=attempt.stop is not None)
@@ -75,6 +75,38 @@ class Runner:
                 "SNOOZED", "the handler asked to be run again later", "SNOOZED", **context._retry
             )
         return attempt.log_failure() or end
+
+    def _call(
+        self, function: Handler, types: tuple[Any, ...], context: Context, attempt: Attempt
+    ) -> api.WorkRequest:
+        end: api.WorkRequest | None = None
+
+        def finish(value: Any) -> api.WorkRequest:
+            nonlocal end
+            if attempt.stop is not None and attempt.stop.fail.outcome == api.Attempt.TIMEOUT:
+                raise TimeoutError(
+                    f"{attempt.stop.fail.error}, so the handler's result is discarded"
+                )
+            end = _completion(attempt, context, value, function)
+            if end.HasField("fail"):
+                raise UnusableResult(end.fail.error)
+            return end
+
+        try:
+            try:
+                if types:
+                    context._convert(*types)
+            except Exception as error:
+                self.service._show_to_hooks(error, context)
+                raise
+            return self.service._call(
+                function, context, lambda one: self._wait(one, attempt), finish
+            )
+        except BaseException as error:
+            # An unusable result stays final, even if a hook has replaced the exception.
+            if end is not None and end.HasField("fail"):
+                return end
+            return attempt.failure("FAILED", _describe(error, attempt), **context._retry)
 
     def _wait(self, awaitable: Awaitable[Any], attempt: Attempt) -> Any:
         def started(cancel: Callable[[], None]) -> None:
@@ -139,11 +171,13 @@ def _completion(
 
     try:
         result = attempt.masker.json(encode(value, "the result"))
-    except TypeError as error:
+    except (TypeError, ValueError, RecursionError) as error:
         return wrong(str(error), "HANDLER_OUTPUT")
-    if len(result) > _MAX_RESULT_BYTES:
+    limit = min(attempt.lease.max_result_bytes or _DEFAULT_RESULT_BYTES, _MAX_REPORT_BYTES)
+    if len(result) > limit:
+        size = f"{limit} bytes" if limit % (1 << 20) else f"{limit >> 20} MiB"
         return wrong(
-            f"the result is {len(result)} bytes, which exceeds the limit of 1 MiB",
+            f"the result is {len(result)} bytes, which exceeds the limit of {size}",
             "RESULT_TOO_LARGE",
         )
     end = api.WorkRequest()

@@ -3,6 +3,7 @@
 - Every heartbeat and `Hello` lists each lease up to `last_grant` whose final report is not yet acknowledged.
 - A change (progress, a log chunk or a final report) is resent on each new stream until it gets a response.
 - A lease expires one time-to-live after the last message that the cluster has confirmed was *sent*.
+- A rejected completion waits or becomes a final failure, so the rejection never runs the handler again.
 """
 
 from __future__ import annotations
@@ -18,13 +19,15 @@ from .._errors import Error, error_of_item
 from .._values import seconds
 from .attempt import Attempt
 
-#: This many handlers may keep running after their attempts have ended. Each further one occupies a slot.
+#: By default, this many handlers may outlive their attempts. Each further one occupies a slot.
 MAX_ABANDONED = 64
 _MAX_UNANSWERED = 1024
 #: Limits the size of a batch, because a heartbeat may have to wait behind one.
 _MAX_BATCH_BYTES = 32 << 10
 _DRAINING = "interrupted because the worker is draining"
-_LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND")
+_LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL")
+#: From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected.
+_WAITING_REPORTS_VERSION = 11
 _PASSING = (
     StatusCode.UNAVAILABLE,
     StatusCode.ABORTED,
@@ -41,14 +44,20 @@ _ABOUT_A_MESSAGE = (
 
 class Session:
     def __init__(
-        self, hello: api.Hello, start: Callable[[Attempt], None], warn: Callable[[str], None]
+        self,
+        hello: api.Hello,
+        start: Callable[[Attempt], None],
+        warn: Callable[[str], None],
+        max_abandoned: int = MAX_ABANDONED,
     ) -> None:
         self.is_open = False
         self.attempts: dict[int, Attempt] = {}
         self.running: set[Attempt] = set()
         self.stop_time: float | None = None
         self._hello, self._start, self._warn = hello, start, warn
+        self._max_abandoned = max_abandoned
         self._id = ""
+        self._machine_version = 0
         self._ttl = 10.0
         self._missed_welcomes = 0
         #: The number of streams in a row that were welcomed promptly, and then carried no further response.
@@ -116,6 +125,7 @@ class Session:
         elif kind == "beat":
             for number in [one for one in self._beats if one <= response.beat.confirmed_sequence]:
                 self._lease_end = self._beats.pop(number) + self._ttl
+            self._machine_version = response.beat.machine_version or self._machine_version
             self._offer_capabilities(response.beat)
         elif kind == "cancel":
             self._cancel(response.cancel, now)
@@ -209,7 +219,10 @@ class Session:
         if self.stop_time is not None or len(self._changes) >= _MAX_UNANSWERED:
             return 0
         return max(
-            0, self._hello.capacity - len(self._busy) - max(0, len(self._abandoned) - MAX_ABANDONED)
+            0,
+            self._hello.capacity
+            - len(self._busy)
+            - max(0, len(self._abandoned) - self._max_abandoned),
         )
 
     # Attempts
@@ -234,11 +247,24 @@ class Session:
             self._check_time(attempt, now)
         if now >= self._drain_time:
             self._drain_time = math.inf
-        for attempt in self.attempts.values():
-            if attempt.change is not None and now >= attempt.retry_time:
+        for attempt in list(self.attempts.values()):
+            if attempt.change is None:
+                self._advance(attempt)
+            elif attempt.retry_time < math.inf and not self._may_wait(attempt, attempt.change, now):
+                self._settle(attempt, attempt.change, attempt.rejection)
+            elif now >= attempt.retry_time:
                 attempt.retry_time = math.inf
                 self._outbox.append(attempt.change)
-            self._advance(attempt)
+
+    def _may_wait(self, attempt: Attempt, change: api.WorkRequest, now: float) -> bool:
+        """Whether a rejected change can wait any longer without causing a finished handler to run again."""
+        if attempt.rejection is None or attempt.end is None or change.HasField("fail"):
+            return True
+        if attempt.late_stop is not None or (self.stop_time is not None and now >= self.stop_time):
+            return False
+        if change is attempt.end and self._machine_version >= _WAITING_REPORTS_VERSION:
+            return True
+        return now < attempt.start + (seconds(attempt.lease.timeout) or math.inf)
 
     def _lease(self, lease: api.Lease, now: float) -> None:
         if lease.grant <= self._last_grant or lease.token in self.attempts:
@@ -296,6 +322,8 @@ class Session:
             stop = attempt.failure("TIMEOUT", "timed out")
         else:
             stop = attempt.failure("CANCELLED", cancel.reason, "CANCELLED")
+        if attempt.end is not None:
+            attempt.late_stop = stop
         self._signal(
             attempt,
             stop,
@@ -385,14 +413,27 @@ class Session:
                 "DISK_FULL" if is_log else "RESULT_TOO_LARGE"
             ):
                 attempt.retry_time = now + (error.retry_after or 0.2)
+                is_full = error.code == StatusCode.RESOURCE_EXHAUSTED
+                if is_full and change is attempt.end and attempt.rejection is None:
+                    self._warn(
+                        f"the report of execution {attempt.lease.execution} has to wait: {error}"
+                    )
+                # After any other error, the change may have taken effect.
+                attempt.rejection = error if is_full else None
                 return
-        del self._changes[sequence]
-        attempt.change = None
+        self._settle(attempt, change, error)
+
+    def _settle(self, attempt: Attempt, change: api.WorkRequest, error: Error | None) -> None:
+        """Continues after a change was accepted, or after it was given up because of `error`."""
+        del self._changes[change.sequence]
+        attempt.change, attempt.rejection, attempt.retry_time = None, None, math.inf
+        is_log = change.HasField("log")
         if change is attempt.end:
             reduced = attempt.reduced(change, error) if error else None
             if reduced is None:
                 del self.attempts[attempt.token]
                 return
+            _report(reduced).CopyFrom(_report(change))
             attempt.end = reduced
         elif attempt.log and is_log:
             attempt.log.answered(change.log, error is None)
