@@ -1887,6 +1887,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 244, 4, 1, 0},
   {11, 37, 3, 0, 0},
   {11, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 38, 3, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3279,6 +3280,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
+  {11, 457, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 456, 4, 0, 0},
   {1, 0, 0, 0, 0},
@@ -5178,6 +5185,7 @@ const char *const carillon_field_names[] = {
   "certificates",
   "impairment",
   "sync_duration",
+  "remaining",
   NULL,
   "use",
   "subject",
@@ -6570,6 +6578,12 @@ const char *const carillon_field_names[] = {
   "no_default_masking",
   "confine_roles",
   "scheduled_dead_letters",
+  "log_bucket",
+  NULL,
+  "url",
+  "region",
+  "secret",
+  "move_after",
   NULL,
   "settings",
   "update_mask",
@@ -6827,224 +6841,225 @@ const carillon_message_rule carillon_message_rules[] = {
   {1826, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
   {1829, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
   {1833, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1836, 49, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1885, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1890, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1894, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1901, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1934, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1934, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1938, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {1941, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {1949, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1958, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1962, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1967, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1975, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1979, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1981, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1985, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1987, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1991, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1997, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {1999, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2002, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2007, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2015, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2021, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2025, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2028, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2032, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2032, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2038, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2060, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2063, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2066, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2071, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2073, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2075, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2081, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2090, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2098, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2104, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2108, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2113, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2116, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2120, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2123, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2130, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2135, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2143, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2152, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2190, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2193, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2195, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2200, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2203, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2208, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2212, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2258, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2261, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2263, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2268, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2271, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2276, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2280, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2284, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2286, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2291, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2297, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2301, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2304, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2307, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2313, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2315, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2317, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2319, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2324, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2329, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2333, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2337, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2340, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2346, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2348, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2351, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2353, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2357, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2360, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2365, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2371, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2374, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2378, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2382, 32, 65535, 0, 0}, /* carillon.v1.Host */
-  {2414, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2420, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
-  {2425, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2429, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2435, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2438, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2442, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2447, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2449, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2455, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2457, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2460, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2466, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2468, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2470, 76, 65535, 0, 0}, /* carillon.v1.Job */
-  {2546, 22, 11, 0, 0}, /* carillon.v1.FlowStep */
-  {2568, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2584, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2588, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2591, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2594, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2599, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2602, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2605, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2608, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2610, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2617, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2622, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2630, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2635, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2659, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2664, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2667, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2670, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2678, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2683, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2688, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2691, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2696, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2708, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2723, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2725, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2731, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2736, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2739, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2743, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2757, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2762, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2765, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2773, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2777, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2779, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2782, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2788, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2794, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2796, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2798, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2801, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2806, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2829, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2837, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2844, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2848, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2861, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2866, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2874, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2876, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2881, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2890, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2892, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2897, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2901, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2904, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2909, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2914, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2918, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2921, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2924, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2931, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2938, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2979, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3010, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3041, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3051, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3051, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3056, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3059, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3061, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3064, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3067, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3072, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3076, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3082, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3085, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3088, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3090, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3092, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3094, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3108, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3128, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3133, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3136, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3140, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3143, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3148, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3151, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3153, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3174, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3177, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3179, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3184, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3187, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3192, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3196, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3198, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3200, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3204, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3208, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3213, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3216, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3220, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3225, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3227, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3231, 46, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3277, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3277, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3282, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3285, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1836, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1886, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1891, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1895, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1902, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1935, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1935, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1939, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1942, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1950, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1959, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1963, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1968, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1976, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1980, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1982, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1986, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1988, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1992, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1998, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2000, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2003, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2008, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2016, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2022, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2026, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2029, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2033, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2033, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2039, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2061, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2064, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2067, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2072, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2074, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2076, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2082, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2091, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2099, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2105, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2109, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2114, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2117, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2121, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2124, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2131, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2136, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2144, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2153, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2191, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2194, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2196, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2201, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2204, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2209, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2213, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2259, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2262, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2264, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2269, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2272, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2277, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2281, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2285, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2287, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2292, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2298, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2302, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2305, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2308, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2314, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2316, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2318, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2320, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2325, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2330, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2334, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2338, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2341, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2347, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2349, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2352, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2354, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2358, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2361, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2366, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2372, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2375, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2379, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2383, 32, 65535, 0, 0}, /* carillon.v1.Host */
+  {2415, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2421, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
+  {2426, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2430, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2436, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2439, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2443, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2448, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2450, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2456, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2458, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2461, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2467, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2469, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2471, 76, 65535, 0, 0}, /* carillon.v1.Job */
+  {2547, 22, 11, 0, 0}, /* carillon.v1.FlowStep */
+  {2569, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2585, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2589, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2592, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2595, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2600, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2603, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2606, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2609, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2611, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2618, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2623, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2631, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2636, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2660, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2665, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2668, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2671, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2679, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2684, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2689, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2692, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2697, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2709, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2724, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2726, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2732, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2737, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2740, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2744, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2758, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2763, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2766, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2774, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2778, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2780, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2783, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2789, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2795, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2797, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2799, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2802, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2807, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2830, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2838, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2845, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2849, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2862, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2867, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2875, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2877, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2882, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2891, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2893, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2898, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2902, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2905, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2910, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2915, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2919, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2922, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2925, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2932, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2939, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2980, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3011, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3042, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3052, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3052, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3057, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3060, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3062, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3065, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3068, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3073, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3077, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3083, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3086, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3089, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3091, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3093, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3095, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3109, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3129, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3134, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3137, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3141, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3144, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3149, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3152, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3154, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3175, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3178, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3180, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3185, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3188, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3193, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3197, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3199, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3201, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3205, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3209, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3214, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3217, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3221, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3226, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3228, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3232, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3279, 5, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3284, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3284, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3289, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3292, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7416,6 +7431,7 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   65535,
+  11,
   11,
   11,
   11,
@@ -7859,6 +7875,7 @@ const char *const carillon_value_names[] = {
   "NO_PROGRESS",
   "IMPAIRED_NODE",
   "LOCKED_OUT_AUTHOR",
+  "FAILING_LOG_BUCKET",
   "STEP_UNSPECIFIED",
   "EXPECTED",
   "CATCHING_UP",
@@ -7967,21 +7984,21 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {346, 4}, /* carillon.v1.ClusterMember.Transport */
   {350, 6}, /* carillon.v1.ClusterMember.Impairment */
   {356, 6}, /* carillon.v1.CertificateTerm.Use */
-  {362, 9}, /* carillon.v1.Alert.Kind */
-  {371, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {375, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {379, 4}, /* carillon.v1.Consumer.Mode */
-  {383, 3}, /* carillon.v1.Host.State */
-  {386, 6}, /* carillon.v1.Host.AwayReason */
-  {392, 4}, /* carillon.v1.FlowStep.When */
-  {396, 8}, /* carillon.v1.JobRevision.Cause */
-  {404, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {408, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {413, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {417, 3}, /* carillon.v1.Module.State */
-  {420, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {427, 3}, /* carillon.v1.NoticeChannel.Format */
-  {430, 7}, /* carillon.v1.JobNotice.State */
+  {362, 10}, /* carillon.v1.Alert.Kind */
+  {372, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {376, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {380, 4}, /* carillon.v1.Consumer.Mode */
+  {384, 3}, /* carillon.v1.Host.State */
+  {387, 6}, /* carillon.v1.Host.AwayReason */
+  {393, 4}, /* carillon.v1.FlowStep.When */
+  {397, 8}, /* carillon.v1.JobRevision.Cause */
+  {405, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {409, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {414, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {418, 3}, /* carillon.v1.Module.State */
+  {421, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {428, 3}, /* carillon.v1.NoticeChannel.Format */
+  {431, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8032,27 +8049,27 @@ const char *const carillon_field_deprecations[] = {
   [1863] = "Use the node's metrics.",
   [1864] = "Use the node's metrics.",
   [1865] = "Use `log_bytes` for the size of the log.",
-  [1903] = "A cluster has no name. Use its ID in `cluster`.",
-  [2036] = "Use the time of the event `zones.updated`.",
-  [2057] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2819] = "Use `Job.isolation`.",
-  [2824] = "Use `Job.labels`.",
-  [2832] = "Use `Job.description`.",
-  [3238] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [1904] = "A cluster has no name. Use its ID in `cluster`.",
+  [2037] = "Use the time of the event `zones.updated`.",
+  [2058] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2820] = "Use `Job.isolation`.",
+  [2825] = "Use `Job.labels`.",
+  [2833] = "Use `Job.description`.",
   [3239] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3240] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3240] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [3241] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3255] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3260] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3242] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3256] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [3261] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3262] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3264] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3265] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3266] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3267] = "Use `retention`.",
+  [3262] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3263] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3265] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3266] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3267] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [3268] = "Use `retention`.",
-  [3272] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3288] = NULL,
+  [3269] = "Use `retention`.",
+  [3273] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3295] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -8064,5 +8081,5 @@ const char *const carillon_value_deprecations[] = {
   [327] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
   [328] = "A lost session is deleted, and the event `worker.lost` is published.",
   [339] = "A node that is not a member is not listed.",
-  [437] = NULL,
+  [438] = NULL,
 };

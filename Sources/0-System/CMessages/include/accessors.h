@@ -563,6 +563,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__resolve_secrets_response__value(void) { return &carillon__v1__resolve_secrets_response__value__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__resolve_secrets_response(void) { return &carillon__v1__resolve_secrets_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__settings(void) { return &carillon__v1__settings__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_bucket(void) { return &carillon__v1__log_bucket__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_settings_request(void) { return &carillon__v1__get_settings_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_settings_request(void) { return &carillon__v1__update_settings_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_request(void) { return &carillon__v1__list_settings_history_request__descriptor; }

@@ -306,8 +306,11 @@ public struct ClusterMember: WireMessage {
   public var impairment: ClusterMember.Impairment = .unspecified
   /// How long the recent syncs of the node's log have taken, if that is more than 250 ms.
   public var syncDuration: TimeSpan?
+  /// The estimated time until the node has received its snapshot or, after that, until it has caught up
+  /// with the log. It is absent if the node is not catching up, or if there is no estimate.
+  public var remaining: TimeSpan?
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: TimeSpan? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: TimeSpan? = nil, roundTrip: TimeSpan? = nil, syncP99: TimeSpan? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = [], impairment: ClusterMember.Impairment = .unspecified, syncDuration: TimeSpan? = nil, remaining: TimeSpan? = nil) {
     self.name = name
     self.id = id
     self.role = role
@@ -351,6 +354,7 @@ public struct ClusterMember: WireMessage {
     self.certificates = certificates
     self.impairment = impairment
     self.syncDuration = syncDuration
+    self.remaining = remaining
   }
 
   public init() {}
@@ -475,6 +479,8 @@ public struct Alert: WireMessage {
     /// The principal in `subject` is locked out, but is an author of schedules that still run. Only admins
     /// see these alerts.
     case lockedOutAuthor
+    /// Logs cannot be moved to, or deleted from, the bucket whose URL is in `subject`.
+    case failingLogBucket
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -489,6 +495,7 @@ public struct Alert: WireMessage {
       case 6: self = .noProgress
       case 7: self = .impairedNode
       case 8: self = .lockedOutAuthor
+      case 9: self = .failingLogBucket
       default: self = .unrecognized(rawValue)
       }
     }
@@ -504,6 +511,7 @@ public struct Alert: WireMessage {
       case .noProgress: 6
       case .impairedNode: 7
       case .lockedOutAuthor: 8
+      case .failingLogBucket: 9
       case .unrecognized(let value): value
       }
     }
@@ -519,11 +527,12 @@ public struct Alert: WireMessage {
       case .noProgress: "NO_PROGRESS"
       case .impairedNode: "IMPAIRED_NODE"
       case .lockedOutAuthor: "LOCKED_OUT_AUTHOR"
+      case .failingLogBucket: "FAILING_LOG_BUCKET"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode, .lockedOutAuthor]
+    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode, .lockedOutAuthor, .failingLogBucket]
   }
 
   /// The kind of problem.
@@ -1246,6 +1255,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     }
     self.impairment = ClusterMember.Impairment(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.impairment.rawValue))
     if unsafe c.pointee.sync_duration != nil { self.syncDuration = try unsafe Reading.timeout(c.pointee.sync_duration, "sync_duration") }
+    if unsafe c.pointee.remaining != nil { self.remaining = try unsafe Reading.timeout(c.pointee.remaining, "remaining") }
   }
 
   @inline(never)
@@ -1326,6 +1336,9 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     if let syncDuration {
       unsafe c.pointee.sync_duration = Writing.timeout(syncDuration)
     }
+    if let remaining {
+      unsafe c.pointee.remaining = Writing.timeout(remaining)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1373,6 +1386,7 @@ extension ClusterMember: @unsafe ProtobufCBacked {
     writer.field("certificates", certificates)
     writer.field("impairment", impairment)
     writer.field("syncDuration", syncDuration)
+    writer.field("remaining", remaining)
     writer.endObject()
   }
 }

@@ -1435,19 +1435,19 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(457), responseRules: MessageRules(456))
+      since: nil, requestRules: MessageRules(458), responseRules: MessageRules(456))
     /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(458), responseRules: MessageRules(456))
+      since: 1, requestRules: MessageRules(459), responseRules: MessageRules(456))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(459), responseRules: MessageRules(460))
+      since: nil, requestRules: MessageRules(460), responseRules: MessageRules(461))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

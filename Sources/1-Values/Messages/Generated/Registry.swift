@@ -327,6 +327,7 @@ public enum Registry {
     ListTokensResponse.self,
     ListWorkersRequest.self,
     ListWorkersResponse.self,
+    LogBucket.self,
     LogChunk.self,
     LogLine.self,
     LogLines.self,

@@ -114,8 +114,15 @@ public struct Settings: WireMessage {
   /// oldest is discarded. The default is 10. A cluster that was created before release 0.5.0 has the
   /// maximum of 1,000,000, which keeps them all. An update without a mask keeps the setting if this is 0.
   public var scheduledDeadLetters: UInt32 = 0
+  /// The bucket that the logs of finished executions move to. By default, logs stay in the cluster. An
+  /// update without a mask keeps the setting if this is absent.
+  public var logBucket: LogBucket? {
+    get { logBucketBox?.value }
+    set { logBucketBox = newValue.map { Box($0) } }
+  }
+  private var logBucketBox: Box<LogBucket>?
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: TimeSpan? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: TimeSpan? = nil, killGrace: TimeSpan? = nil, attemptTimeout: TimeSpan? = nil, lateness: TimeSpan? = nil, catchUpWindow: TimeSpan? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: TimeSpan? = nil, historyCount: UInt64 = 0, auditAge: TimeSpan? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false, scheduledDeadLetters: UInt32 = 0, logBucket: LogBucket? = nil) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -161,6 +168,29 @@ public struct Settings: WireMessage {
     self.confineRoles = confineRoles
     self.scheduledDeadLetters = scheduledDeadLetters
     self.retentionBox = retention.map { Box($0) }
+    self.logBucketBox = logBucket.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// An S3-compatible bucket for logs.
+public struct LogBucket: WireMessage {
+  /// The URL of the bucket, optionally followed by a prefix, such as `https://s3.example.com/logs`. If it
+  /// is changed or cleared, logs that have already moved stay where they are, and can still be read.
+  public var url: String = ""
+  /// The region that requests are signed for. The default is `us-east-1`.
+  public var region: String = ""
+  /// The name of the secret that holds the credentials, as `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.
+  public var secret: String = ""
+  /// How long a log stays in the cluster after its execution has ended. The default is 1 hour.
+  public var moveAfter: TimeSpan?
+
+  public init(url: String = "", region: String = "", secret: String = "", moveAfter: TimeSpan? = nil) {
+    self.url = url
+    self.region = region
+    self.secret = secret
+    self.moveAfter = moveAfter
   }
 
   public init() {}
@@ -294,6 +324,9 @@ extension Settings: @unsafe ProtobufCBacked {
     self.noDefaultMasking = unsafe c.pointee.no_default_masking != 0
     self.confineRoles = unsafe c.pointee.confine_roles != 0
     self.scheduledDeadLetters = unsafe c.pointee.scheduled_dead_letters
+    if unsafe c.pointee.log_bucket != nil {
+      self.logBucket = try unsafe Reading.message(c.pointee.log_bucket, "log_bucket")
+    }
   }
 
   @inline(never)
@@ -374,6 +407,9 @@ extension Settings: @unsafe ProtobufCBacked {
     unsafe c.pointee.no_default_masking = noDefaultMasking ? 1 : 0
     unsafe c.pointee.confine_roles = confineRoles ? 1 : 0
     unsafe c.pointee.scheduled_dead_letters = scheduledDeadLetters
+    if let logBucket {
+      unsafe c.pointee.log_bucket = Writing.message(logBucket)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -423,6 +459,61 @@ extension Settings: @unsafe ProtobufCBacked {
     writer.field("noDefaultMasking", noDefaultMasking)
     writer.field("confineRoles", confineRoles)
     writer.field("scheduledDeadLetters", scheduledDeadLetters)
+    writer.field("logBucket", logBucket)
+    writer.endObject()
+  }
+}
+
+extension LogBucket: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__LogBucket
+  public static var typeName: String { "carillon.v1.LogBucket" }
+  public static var rules: MessageRules { MessageRules(457) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__log_bucket()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.url.len > 0 { self.url = try unsafe Reading.text(c.pointee.url, "url") }
+    if unsafe c.pointee.region.len > 0 { self.region = try unsafe Reading.text(c.pointee.region, "region") }
+    if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
+    if unsafe c.pointee.move_after != nil { self.moveAfter = try unsafe Reading.timeout(c.pointee.move_after, "move_after") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__log_bucket__init(c)
+    if !url.isEmpty {
+      unsafe c.pointee.url = Writing.bytes(url)
+    }
+    if !region.isEmpty {
+      unsafe c.pointee.region = Writing.bytes(region)
+    }
+    if !secret.isEmpty {
+      unsafe c.pointee.secret = Writing.bytes(secret)
+    }
+    if let moveAfter {
+      unsafe c.pointee.move_after = Writing.timeout(moveAfter)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("url", url)
+    writer.field("region", region)
+    writer.field("secret", secret)
+    writer.field("moveAfter", moveAfter)
     writer.endObject()
   }
 }
@@ -430,7 +521,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(457) }
+  public static var rules: MessageRules { MessageRules(458) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -464,7 +555,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(458) }
+  public static var rules: MessageRules { MessageRules(459) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -516,7 +607,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(459) }
+  public static var rules: MessageRules { MessageRules(460) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -558,7 +649,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(460) }
+  public static var rules: MessageRules { MessageRules(461) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

@@ -332,6 +332,7 @@ extension Comments {
     carillon.v1.ClusterMember.name The name of the node, such as `n1`.
     carillon.v1.ClusterMember.persisted The index of the last log entry on the node's disk.
     carillon.v1.ClusterMember.promotes Whether the learner is promoted automatically when it has caught up.
+    carillon.v1.ClusterMember.remaining The estimated time until the node has received its snapshot or, after that, until it has caught up with the log. It is absent if the node is not catching up, or if there is no estimate.
     carillon.v1.ClusterMember.replaces The ID of the voter that this node will replace.
     carillon.v1.ClusterMember.role The node's current role.
     carillon.v1.ClusterMember.round_trip The network round-trip time between the leader and the node.
@@ -1710,6 +1711,11 @@ extension Comments {
     carillon.v1.ListWorkersResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListWorkersResponse.note Set if the search stopped before it had filled the page.
     carillon.v1.ListWorkersResponse.workers The workers in this page.
+    carillon.v1.LogBucket An S3-compatible bucket for logs.
+    carillon.v1.LogBucket.move_after How long a log stays in the cluster after its execution has ended. The default is 1 hour.
+    carillon.v1.LogBucket.region The region that requests are signed for. The default is `us-east-1`.
+    carillon.v1.LogBucket.secret The name of the secret that holds the credentials, as `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.
+    carillon.v1.LogBucket.url The URL of the bucket, optionally followed by a prefix, such as `https://s3.example.com/logs`. If it is changed or cleared, logs that have already moved stay where they are, and can still be read.
     carillon.v1.LogChunk A part of an attempt's log.
     carillon.v1.LogChunk.attempt The number of the attempt. This field has no effect, because the token identifies the attempt.
     carillon.v1.LogChunk.compression The compression of `data`.
@@ -2447,6 +2453,7 @@ extension Comments {
     carillon.v1.Settings.lateness The `lateness` of new schedules that do not set their own. The default is 60 seconds.
     carillon.v1.Settings.listeners_per_event An event can always start up to 16 listeners. Use consumers if you need more.
     carillon.v1.Settings.live_executions Use `queue_depth`, or set `depth_limit` on a queue.
+    carillon.v1.Settings.log_bucket The bucket that the logs of finished executions move to. By default, logs stay in the cluster. An update without a mask keeps the setting if this is absent.
     carillon.v1.Settings.log_budget_bytes_per_second Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
     carillon.v1.Settings.log_budget_percent Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.
     carillon.v1.Settings.log_bytes_per_attempt The maximum size of an attempt's log in bytes, from 1 KiB to 1 GiB. The default is 16 MiB.

@@ -103,6 +103,8 @@ declare module "carillon-handler" {
     /** The attempt number, starting at 1. */
     attempt: number;
     maxAttempts: number;
+    /** Whether no retry is left. Unlike `attempt`, this ignores snoozes and interruptions. */
+    isLastAttempt: boolean;
     /** The error of the previous attempt, or empty if there is none. */
     lastError: string;
     /** The W3C trace context, or empty if there is none. */
@@ -258,19 +260,19 @@ class Context(Generic[Payload, Config]):
     """Provides a handler's input, and the methods with which it reports to the cluster.
 
     If the function's parameter is annotated as `Context[Payload]` or `Context[Payload, Config]`, the
-    JSON is converted to those types.
+    JSON is converted to those types. A unit test can create `Context(payload, config)`.
     """
 
-    def __init__(self) -> None:
-        env = os.environ
+    def __init__(self, payload: Any = None, config: Any = None) -> None:
+        env = os.environ if "CARILLON_PAYLOAD" in os.environ else _test_variables()
         #: The parsed payload: `{}` if there is none, or bytes if it is not JSON. For a listener, this
         #: is the event's payload.
-        self.payload: Payload = _payload()
+        self.payload: Payload = _payload(env["CARILLON_PAYLOAD"]) if payload is None else payload
         self._event = _event(self.payload)
         if self._event:
             self.payload = self._event["payload"]
         #: The job's config, or `{}` if there is none.
-        self.config: Config = _loads(_read(env["CARILLON_CONFIG"]) or b"{}")
+        self.config: Config = config or _loads(_read(env["CARILLON_CONFIG"]) or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
@@ -291,6 +293,8 @@ class Context(Generic[Payload, Config]):
         #: The attempt number, starting at 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
+        #: Whether no retry is left. Unlike `attempt`, this ignores snoozes and interruptions.
+        self.is_last_attempt = env.get("CARILLON_IS_LAST_ATTEMPT") == "1"
         #: The error of the previous attempt, or "" if there is none.
         self.last_error = env.get("CARILLON_LAST_ERROR", "")
         #: The W3C trace context, or "" if there is none.
@@ -523,8 +527,18 @@ def _read(path: str) -> bytes:
         return file.read()
 
 
-def _payload() -> Any:
-    data = _read(os.environ["CARILLON_PAYLOAD"])
+def _test_variables() -> dict[str, str]:
+    from time import gmtime, strftime, time
+
+    due, deadline = (strftime("%Y-%m-%dT%H:%M:%SZ", gmtime(time() + later)) for later in (0, 300))
+    values = {"PAYLOAD": os.devnull, "CONFIG": os.devnull, "DUE": due, "DEADLINE": deadline}
+    values.update(dict.fromkeys(["EXECUTION", "JOB", "HOST"], "test"))
+    values.update(dict.fromkeys(["ATTEMPT", "MAX_ATTEMPTS", "IS_LAST_ATTEMPT", "TOKEN"], "1"))
+    return {f"CARILLON_{name}": value for name, value in values.items()}
+
+
+def _payload(path: str) -> Any:
+    data = _read(path)
     is_json = os.environ.get("CARILLON_CONTENT_TYPE", "application/json") == "application/json"
     return _loads(data or b"{}") if is_json else data
 
@@ -630,6 +644,8 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 _registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any] | None]] = {}
+# What pydantic writes instead of a secret.
+_STARS = "*" * 10
 _ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
 
 
@@ -672,12 +688,41 @@ def _plain(value: Any) -> Any:
     if _is_written_as_text(type(value)):
         return str(value)
     if hasattr(type(value), "model_dump"):
-        return value.model_dump(mode="json", by_alias=True)
+        return _plain_model(value)
     if dataclasses.is_dataclass(type(value)):
         return {one.name: _plain(getattr(value, one.name)) for one in dataclasses.fields(value)}
     raise TypeError(
         f"Object of type {type(value).__name__} is not supported: convert it, or call register_type"
     )
+
+
+def _plain_model(model: Any) -> Any:
+    plain = model.model_dump(mode="json", by_alias=True)
+    if _STARS in str(plain):
+        written = dict(_parts(plain))
+        for path, part in _parts(model):
+            if hasattr(part, "get_secret_value") and written.get(path) == _STARS:
+                raise TypeError(
+                    f"{type(model).__name__}{path} would arrive as {_STARS}: "
+                    "use a secret of the job, or give the field a serializer"
+                )
+    return plain
+
+
+def _parts(value: Any, path: str = "") -> abc.Iterator[tuple[str, Any]]:
+    """Yields a value and everything in it, each with the path that it has in JSON."""
+    yield path, value
+    if type(value) in _registered:
+        value = _plain(value)
+    elif hasattr(type(value), "model_dump"):
+        value = value.model_dump(by_alias=True)
+    elif dataclasses.is_dataclass(type(value)):
+        value = {one.name: getattr(value, one.name, None) for one in dataclasses.fields(value)}
+    if isinstance(value, (list, tuple, set, frozenset)):
+        value = dict(enumerate(value))
+    if isinstance(value, abc.Mapping):
+        for key, item in value.items():
+            yield from _parts(item, f"{path}.{getattr(key, 'value', key)}")
 
 
 def _is_written_as_text(cls: type) -> bool:
@@ -731,16 +776,40 @@ def _typed(value: Any, hint: Any, path: str) -> Any:
 def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
     if type(value) in hints:
         return value
-    problems = []
+    fits, problems = [], []
     for hint in hints:
         try:
             if hint is not type(None):
-                return convert(value, hint, path)
+                fits.append(convert(value, hint, path))
         except _Mismatch as error:
             problems.append(str(error))
+    if fits:
+        return fits[0] if len(fits) == 1 else _best_fit(value, fits, path)
     if path in ("payload", "config") and value == {} and type(None) in hints:
         return None  # A handler receives a missing payload or config as `{}`.
     raise _Mismatch("; ".join(problems))
+
+
+def _best_fit(value: Any, fits: list[Any], path: str) -> Any:
+    """Returns the conversion that drops the fewest members, and then adds the fewest."""
+    if not isinstance(value, (dict, list)):
+        return min(fits, key=lambda fit: _plain(fit) != value)
+    sent, parts = dict(_parts(value)).keys(), [dict(_parts(fit)) for fit in fits]
+    changes = [(len(sent - one.keys()), len(one.keys() - sent)) for one in parts]
+    best, *others = (one for one, change in zip(parts, changes) if change == min(changes))
+    for other in others:
+        for key, part in best.items():
+            first, second = type(part), type(other.get(key))
+            if first is not second and _is_record(first) and _is_record(second):
+                raise _Mismatch(
+                    f"{path}{key} fits both {first.__name__} and {second.__name__}: "
+                    "add a member with a Literal type that tells them apart"
+                )
+    return best[""]
+
+
+def _is_record(cls: type) -> bool:
+    return dataclasses.is_dataclass(cls) or hasattr(cls, "model_dump")
 
 
 def _instance(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> Any:
@@ -834,14 +903,24 @@ only where they are needed, and uses the built-in modules behind `importlib` and
 
 from __future__ import annotations
 
+import _io
 import _signal
 import _thread
+import _weakref
 import atexit
 import builtins
+import errno
+import gc
+import marshal
 import os
 import sys
 from _frozen_importlib import ModuleSpec, module_from_spec
-from _frozen_importlib_external import PathFinder, spec_from_file_location
+from _frozen_importlib_external import (
+    MAGIC_NUMBER,
+    PathFinder,
+    SourceFileLoader,
+    spec_from_file_location,
+)
 
 from carillon_handler import Context, _dumps, _loads, _report, _write
 
@@ -854,12 +933,15 @@ if TYPE_CHECKING:
 PACKAGE = "_carillon_module"
 ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 FOLDER_VARIABLE = "CARILLON_FUNCTION_FOLDER"
+COMPILED_VARIABLE = "CARILLON_FUNCTION_COMPILED"
 # No file of a module can replace these standard modules, or the ones that are already loaded.
 RESERVED = """ast base64 binascii collections contextlib copy copyreg dataclasses datetime dis enum
     fnmatch functools importlib inspect ipaddress json keyword linecache math ntpath opcode operator
     pathlib re reprlib signal struct textwrap threading token tokenize traceback types typing urllib
     warnings weakref""".split()
 PRELOADED = {*sys.modules, *RESERVED}
+# Weak references to the files that a reused process opened during the import.
+SHARED_FILES: list[Any] = []
 
 
 class SourceError(Exception):
@@ -893,7 +975,28 @@ class ReservedModules:
         return spec
 
 
+def use_byte_code(path: str) -> None:
+    """Makes imports use the output of precompile.py, unless the job has chosen another Python."""
+    with open(path, "rb") as file:
+        if file.read(4) != MAGIC_NUMBER or sys.flags.optimize:
+            return
+        file.seek(int.from_bytes(file.read(4), "little"))
+        index, original = marshal.loads(file.read()), SourceFileLoader.get_code
+
+    def get_code(loader: Any, name: str) -> Any:
+        # A subclass may rewrite the source.
+        if type(loader) is not SourceFileLoader or loader.path not in index:
+            return original(loader, name)
+        offset, size = index[loader.path]
+        with open(path, "rb", buffering=0) as file:
+            return marshal.loads(os.pread(file.fileno(), size, offset))
+
+    SourceFileLoader.get_code = get_code  # type: ignore[method-assign, assignment]
+
+
 def add_package(root: str) -> None:
+    if compiled := os.environ.get(COMPILED_VARIABLE):
+        use_byte_code(f"{compiled}/bytecode")
     sys.meta_path.insert(0, ReservedModules)
     spec = ModuleSpec(PACKAGE, None, is_package=True)
     spec.submodule_search_locations = [root]
@@ -1057,7 +1160,9 @@ def run(root: str, file: str, name: str) -> None:
         from carillon_reuse import fork_for_each_attempt
 
         preload(function)
-        flush()
+        SHARED_FILES.extend(map(_weakref.ref, find_files()))
+        # Otherwise every fork would write what the import has left in a buffer.
+        flush([])
         if not fork_for_each_attempt(reused_directories):
             first, context = context, Context()
             context._is_stopped |= first._is_stopped
@@ -1135,21 +1240,58 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details
 
 
-def flush() -> None:
-    for stream in (sys.stdout, sys.stderr):
-        if not stream.closed:
-            stream.flush()
+def find_files() -> list[Any]:
+    """Returns the objects that may have unwritten data. A fork finds only its own, due to `gc.freeze`."""
+    archives = ("zipfile", "ZipFile"), ("shelve", "Shelf")
+    kinds = (
+        _io._IOBase,
+        *(getattr(sys.modules.get(module), name, None) for module, name in archives),
+    )
+    # `isinstance` would evaluate lazy proxies.
+    checks = [type.__subclasscheck__.__get__(kind) for kind in kinds if isinstance(kind, type)]
+    return [one for check in checks for one in gc.get_objects() if check(type(one))]
+
+
+def flush(own: list[Any]) -> None:
+    """Writes all buffers, as the end of a script does. Formats such as gzip must be closed for that."""
+    files = [*own, *(file() for file in SHARED_FILES), sys.stdout, sys.stderr, sys.__stdout__]
+    wrappers = [file for file in reversed(own) if type(file).__module__ != "_io"]
+    failure = None
+    for method, group in ("flush", files), ("close", wrappers), ("flush", files):
+        for file in group:
+            try:
+                # A reader may be locked by a thread that waits for input.
+                if not hasattr(file, "writable") or file.writable():
+                    getattr(file, method)()
+            except Exception as error:
+                # Other errors mean that the file is closed, or that its reader has gone.
+                if getattr(error, "errno", 0) in (
+                    errno.ENOSPC,
+                    errno.EDQUOT,
+                    errno.EFBIG,
+                    errno.EIO,
+                ):
+                    failure = f"cannot write to {getattr(file, 'name', 'a file')!r}: {error}"
+    if failure:
+        raise SourceError(failure)
 
 
 def end(status: int) -> NoReturn:
     """Runs `atexit` handlers but joins no thread, so an idle pool cannot keep the attempt alive."""
     atexit._run_exitfuncs()
-    flush()
+    try:
+        flush(find_files())
+    except SourceError as error:
+        if not status:
+            _report({"error": str(error)})
+        status = 1
     os._exit(status)
 
 
 def main() -> None:
     root, file, name = os.path.realpath(sys.argv[1]), sys.argv[2], sys.argv[3]
+    os.environ[COMPILED_VARIABLE] = "".join(sys.argv[4:])
+    gc.freeze()  # `find_files` then skips the objects of Python itself.
     sys.argv = [f"{root}/{file}"]
     try:
         run(root, file, name)
@@ -1182,13 +1324,19 @@ class Directories:
     """Restores the attempt's directories to the entries that they had after the import."""
 
     def __init__(self, paths: list[str]) -> None:
-        self.entries = {path: set(os.listdir(path)) for path in paths}
+        self.entries: dict[str, set[str]] = {}
         self.mounts = read_mounts()
+        for path in paths:
+            prefix = os.fsencode(os.path.realpath(path)).replace(b" ", rb"\040") + b"/"
+            for directory, folders, files in os.walk(path):
+                self.entries[directory] = {*folders, *files}
+                if prefix in self.mounts:
+                    break  # The files of a mounted directory are not the attempt's.
 
     def restore(self) -> None:
         for directory, kept in self.entries.items():
             added = set(os.listdir(directory)) - kept
-            if added and (os.path.islink(directory) or read_mounts() != self.mounts):
+            if os.path.islink(directory) or (added and read_mounts() != self.mounts):
                 raise OSError("the removal might reach files outside the directory")
             for name in added:
                 remove(f"{directory}/{name}")
@@ -1760,6 +1908,7 @@ export function makeContext(signal, isCurrent) {
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
     maxAttempts: Number(env.CARILLON_MAX_ATTEMPTS),
+    isLastAttempt: env.CARILLON_IS_LAST_ATTEMPT === "1",
     lastError: env.CARILLON_LAST_ERROR ?? "",
     traceparent: env.TRACEPARENT ?? "",
     token: env.CARILLON_TOKEN,
@@ -1807,6 +1956,7 @@ export function makeContext(signal, isCurrent) {
 //   node launch.mjs ROOT FILE NAME OWN [COMPILED]
 //
 // COMPILED is the directory that compile.mjs wrote to. Without it, a TypeScript file is compiled into OWN.
+import { AsyncResource } from "node:async_hooks";
 import { spawnSync } from "node:child_process";
 import fs from "node:fs";
 import path from "node:path";
@@ -1847,7 +1997,7 @@ function fail(error) {
 function isOwnFrame(line) {
   // The last frame may open the list of the error's properties.
   if (!/^\s+at /.test(line) || line.endsWith("{")) return false;
-  return line.includes(`${here}/`) || line.includes("node:internal");
+  return line.includes(`${here}/`) || /node:(internal|async_hooks)/.test(line);
 }
 
 function messageOf(error) {
@@ -1931,10 +2081,25 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
+/** Waits for file operations, such as the writes of a stream, as the end of a script does. */
+async function finishWrites() {
+  const deadline = process.uptime() + 10;
+  while (process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind))) {
+    if (process.uptime() > deadline) return write(2, "warning: file operations did not finish: await them\n");
+    await new Promise((resolve) => setTimeout(resolve, 1));
+  }
+}
+
 async function call(handler, context) {
-  const value = await handler(context);
-  // An unhandled rejection is detected only after the current turn of the event loop.
-  await new Promise((resolve) => setImmediate(resolve));
+  let value;
+  try {
+    // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
+    value = await new AsyncResource("attempt").runInAsyncScope(handler, undefined, context);
+  } finally {
+    // An unhandled rejection is detected only after the current turn of the event loop.
+    await new Promise((resolve) => setImmediate(resolve));
+    await finishWrites();
+  }
   // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
   let result;
@@ -1993,17 +2158,56 @@ run().catch(fail);
 ("launch.py", ###"""
 """Calls the function of a Python handler.
 
-python3 launch.py ROOT FILE NAME
+python3 launch.py ROOT FILE NAME [COMPILED]
 
 Python compiles its main file at every start, so the code is in a module, which has byte code.
 """
 
-import carillon_launch
+import os
+import sys
 
 if __name__ == "__main__":
-    carillon_launch.main()
+    __import__("carillon_launch").main()
 elif __name__ == "__mp_main__":
+    # The child inherits the function's path, in which another `carillon_handler` may come first.
+    inherited, root = sys.path, os.environ["CARILLON_FUNCTION_ROOT"]
+    outside = [path for path in inherited if not f"{path}/".startswith(f"{root}/")]
+    sys.path = [os.path.dirname(__file__), *outside]
+    import carillon_launch
+
+    sys.path = inherited
     carillon_launch.prepare_spawned_process()
+
+"""###),
+("precompile.py", ###"""
+"""Compiles the Python files of a bundle into one file, without running them.
+
+python3 precompile.py ROOT OUTPUT
+
+OUTPUT has Python's magic number, the offset of the index, the code objects, and the index.
+"""
+
+import importlib.util
+import marshal
+import sys
+import time
+from pathlib import Path
+
+index, deadline = {}, time.monotonic() + 90
+with open(sys.argv[2], "wb") as output:
+    output.seek(8)
+    for path in Path(sys.argv[1]).resolve().rglob("*.py"):
+        if time.monotonic() > deadline or output.tell() > 128 << 20:
+            break
+        try:
+            code = marshal.dumps(compile(path.read_bytes(), str(path), "exec"))
+        except Exception:
+            continue  # An attempt that imports the file reports the error.
+        index[str(path)] = output.tell(), output.write(code)
+    header = importlib.util.MAGIC_NUMBER + output.tell().to_bytes(4, "little")
+    marshal.dump(index, output)
+    output.seek(0)
+    output.write(header)
 
 """###),
 ("reuse.mjs", ###"""
@@ -2020,15 +2224,23 @@ function reply(number) {
   fs.writeSync(REPLIES, buffer);
 }
 
-/** Returns a function that restores the directories to the entries that they have now. */
+/** Returns a function that restores the umask and the directories' entries to what they are now. */
 export function rememberDirectories(paths) {
-  const entries = paths.map((path) => [path, new Set(fs.readdirSync(path))]);
-  const [mounts, current] = [readMounts(), process.cwd()];
+  const [mounts, current, umask] = [readMounts(), process.cwd(), process.umask()];
+  const list = (path) => {
+    const found = fs.readdirSync(path, { withFileTypes: true });
+    // The files of a mounted directory are not the attempt's.
+    const hasMount = mounts.includes(`${fs.realpathSync(path, "latin1").replaceAll(" ", "\\040")}/`);
+    const inner = found.flatMap((one) => (one.isDirectory() && !hasMount ? list(`${path}/${one.name}`) : []));
+    return [[path, new Set(found.map((one) => one.name))], ...inner];
+  };
+  const entries = paths.flatMap(list);
   return () => {
+    process.umask(umask);
     process.chdir(current);
     for (const [directory, kept] of entries) {
       const added = fs.readdirSync(directory).filter((name) => !kept.has(name));
-      if (added.length > 0 && (fs.lstatSync(directory).isSymbolicLink() || readMounts() !== mounts)) {
+      if (fs.lstatSync(directory).isSymbolicLink() || (added.length > 0 && readMounts() !== mounts)) {
         throw new Error("the removal might reach files outside the directory");
       }
       for (const name of added) fs.rmSync(`${directory}/${name}`, { recursive: true });

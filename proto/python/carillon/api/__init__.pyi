@@ -3701,6 +3701,7 @@ class ClusterMember(_Message):
     certificates: _containers.RepeatedCompositeFieldContainer[_api.CertificateTerm]
     impairment: _b.int
     sync_duration: _duration.Duration
+    remaining: _duration.Duration
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.int | None = ...,
@@ -3738,6 +3739,7 @@ class ClusterMember(_Message):
         certificates: _t.Iterable[_api.CertificateTerm | _b.dict[_b.str, _t.Any]] | None = ...,
         impairment: _b.int | _b.str | None = ...,
         sync_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        remaining: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class CertificateTerm(_Message):
     Use: _Enum
@@ -3777,6 +3779,7 @@ class Alert(_Message):
     NO_PROGRESS: _b.int
     IMPAIRED_NODE: _b.int
     LOCKED_OUT_AUTHOR: _b.int
+    FAILING_LOG_BUCKET: _b.int
     kind: _b.int
     subject: _b.str
     message: _b.str
@@ -6572,6 +6575,7 @@ class Settings(_Message):
     no_default_masking: _b.bool
     confine_roles: _b.bool
     scheduled_dead_letters: _b.int
+    log_bucket: _api.LogBucket
     def __init__(_self, *,
         version: _b.int | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -6604,6 +6608,18 @@ class Settings(_Message):
         no_default_masking: _b.bool | None = ...,
         confine_roles: _b.bool | None = ...,
         scheduled_dead_letters: _b.int | None = ...,
+        log_bucket: _api.LogBucket | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class LogBucket(_Message):
+    url: _b.str
+    region: _b.str
+    secret: _b.str
+    move_after: _duration.Duration
+    def __init__(_self, *,
+        url: _b.str | None = ...,
+        region: _b.str | None = ...,
+        secret: _b.str | None = ...,
+        move_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class GetSettingsRequest(_Message):
     def __init__(_self

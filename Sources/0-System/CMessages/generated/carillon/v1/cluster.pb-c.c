@@ -321,7 +321,7 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__impairment__descript
   carillon__v1__cluster_member__impairment__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[43] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[44] =
 {
   {
     "name",
@@ -839,6 +839,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "remaining",
+    49,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterMember, remaining),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
@@ -865,6 +877,7 @@ static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   0,   /* field[0] = name */
   10,   /* field[10] = persisted */
   20,   /* field[20] = promotes */
+  43,   /* field[43] = remaining */
   21,   /* field[21] = replaces */
   2,   /* field[2] = role */
   24,   /* field[24] = round_trip */
@@ -889,7 +902,7 @@ static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[2 + 1
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 43 }
+  { 0, 44 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -899,7 +912,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  43,
+  44,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
   2,  carillon__v1__cluster_member__number_ranges,
@@ -1083,7 +1096,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[9] =
+static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[10] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED", 0 },
   { "UNHEALTHY_JOB", "CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB", 1 },
@@ -1094,14 +1107,16 @@ static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number
   { "NO_PROGRESS", "CARILLON__V1__ALERT__KIND__NO_PROGRESS", 6 },
   { "IMPAIRED_NODE", "CARILLON__V1__ALERT__KIND__IMPAIRED_NODE", 7 },
   { "LOCKED_OUT_AUTHOR", "CARILLON__V1__ALERT__KIND__LOCKED_OUT_AUTHOR", 8 },
+  { "FAILING_LOG_BUCKET", "CARILLON__V1__ALERT__KIND__FAILING_LOG_BUCKET", 9 },
 };
 static const ProtobufCIntRange carillon__v1__alert__kind__value_ranges[] = {
-{0, 0},{0, 9}
+{0, 0},{0, 10}
 };
-static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[9] =
+static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[10] =
 {
   { "ABSENT_HOST", 2 },
   { "EXPIRING_TOKEN", 5 },
+  { "FAILING_LOG_BUCKET", 9 },
   { "IMPAIRED_NODE", 7 },
   { "KIND_UNSPECIFIED", 0 },
   { "LAGGING_CONSUMER", 4 },
@@ -1117,9 +1132,9 @@ const ProtobufCEnumDescriptor carillon__v1__alert__kind__descriptor =
   "Kind",
   "Carillon__V1__Alert__Kind",
   "carillon.v1",
-  9,
+  10,
   carillon__v1__alert__kind__enum_values_by_number,
-  9,
+  10,
   carillon__v1__alert__kind__enum_values_by_name,
   1,
   carillon__v1__alert__kind__value_ranges,

@@ -13,6 +13,12 @@ void   carillon__v1__settings__init
   static const Carillon__V1__Settings init_value = CARILLON__V1__SETTINGS__INIT;
   *message = init_value;
 }
+void   carillon__v1__log_bucket__init
+                     (Carillon__V1__LogBucket         *message)
+{
+  static const Carillon__V1__LogBucket init_value = CARILLON__V1__LOG_BUCKET__INIT;
+  *message = init_value;
+}
 void   carillon__v1__get_settings_request__init
                      (Carillon__V1__GetSettingsRequest         *message)
 {
@@ -37,7 +43,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[45] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[46] =
 {
   {
     "version",
@@ -579,6 +585,18 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "log_bucket",
+    46,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Settings, log_bucket),
+    &carillon__v1__log_bucket__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   23,   /* field[23] = attempt_timeout */
@@ -609,6 +627,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   24,   /* field[24] = lateness */
   33,   /* field[33] = listeners_per_event */
   32,   /* field[32] = live_executions */
+  45,   /* field[45] = log_bucket */
   28,   /* field[28] = log_budget_bytes_per_second */
   29,   /* field[29] = log_budget_percent */
   13,   /* field[13] = log_bytes_per_attempt */
@@ -630,7 +649,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__settings__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 45 }
+  { 0, 46 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -640,11 +659,88 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  45,
+  46,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
   1,  carillon__v1__settings__number_ranges,
   (ProtobufCMessageInit) carillon__v1__settings__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__log_bucket__field_descriptors[4] =
+{
+  {
+    "url",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogBucket, url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "region",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogBucket, region),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secret",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogBucket, secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "move_after",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogBucket, move_after),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__log_bucket__field_indices_by_name[] = {
+  3,   /* field[3] = move_after */
+  1,   /* field[1] = region */
+  2,   /* field[2] = secret */
+  0,   /* field[0] = url */
+};
+static const ProtobufCIntRange carillon__v1__log_bucket__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__log_bucket__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.LogBucket",
+  "LogBucket",
+  "Carillon__V1__LogBucket",
+  "carillon.v1",
+  sizeof(Carillon__V1__LogBucket),
+  4,
+  carillon__v1__log_bucket__field_descriptors,
+  carillon__v1__log_bucket__field_indices_by_name,
+  1,  carillon__v1__log_bucket__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__log_bucket__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define carillon__v1__get_settings_request__field_descriptors NULL

@@ -21,6 +21,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Settings Carillon__V1__Settings;
+typedef struct Carillon__V1__LogBucket Carillon__V1__LogBucket;
 typedef struct Carillon__V1__GetSettingsRequest Carillon__V1__GetSettingsRequest;
 typedef struct Carillon__V1__UpdateSettingsRequest Carillon__V1__UpdateSettingsRequest;
 typedef struct Carillon__V1__ListSettingsHistoryRequest Carillon__V1__ListSettingsHistoryRequest;
@@ -82,10 +83,24 @@ struct  Carillon__V1__Settings
   protobuf_c_boolean no_default_masking;
   protobuf_c_boolean confine_roles;
   uint32_t scheduled_dead_letters;
+  Carillon__V1__LogBucket *log_bucket;
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0, 0 }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0, 0, NULL }
+
+
+struct  Carillon__V1__LogBucket
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData url;
+  ProtobufCBinaryData region;
+  ProtobufCBinaryData secret;
+  Google__Protobuf__Duration *move_after;
+};
+#define CARILLON__V1__LOG_BUCKET__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__log_bucket__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__GetSettingsRequest
@@ -136,6 +151,9 @@ struct  Carillon__V1__ListSettingsHistoryResponse
 /* Carillon__V1__Settings methods */
 void   carillon__v1__settings__init
                      (Carillon__V1__Settings         *message);
+/* Carillon__V1__LogBucket methods */
+void   carillon__v1__log_bucket__init
+                     (Carillon__V1__LogBucket         *message);
 /* Carillon__V1__GetSettingsRequest methods */
 void   carillon__v1__get_settings_request__init
                      (Carillon__V1__GetSettingsRequest         *message);
@@ -152,6 +170,9 @@ void   carillon__v1__list_settings_history_response__init
 
 typedef void (*Carillon__V1__Settings_Closure)
                  (const Carillon__V1__Settings *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__LogBucket_Closure)
+                 (const Carillon__V1__LogBucket *message,
                   void *closure_data);
 typedef void (*Carillon__V1__GetSettingsRequest_Closure)
                  (const Carillon__V1__GetSettingsRequest *message,
@@ -172,6 +193,7 @@ typedef void (*Carillon__V1__ListSettingsHistoryResponse_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__settings__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__log_bucket__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_settings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_settings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_settings_history_request__descriptor;
