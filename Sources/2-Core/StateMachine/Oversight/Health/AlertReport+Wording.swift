@@ -11,7 +11,7 @@ extension AlertReport {
     case .laggingConsumer: consumers.count
     case .expiringToken: tokens.count
     case .lockedOutAuthor: authors.count
-    case .noProgress, .impairedNode, .unspecified, .unrecognized: 0
+    case .noProgress, .impairedNode, .failingLogBucket, .unspecified, .unrecognized: 0
     }
   }
 
@@ -25,7 +25,7 @@ extension AlertReport {
     case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
     case .expiringToken: tokens.prefix(limit).map(alert(about:))
     case .lockedOutAuthor: authors.prefix(limit).map(alert(about:))
-    case .noProgress, .impairedNode, .unspecified, .unrecognized: []
+    case .noProgress, .impairedNode, .failingLogBucket, .unspecified, .unrecognized: []
     }
   }
 
