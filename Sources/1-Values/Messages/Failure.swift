@@ -65,6 +65,7 @@ public enum Reason: String, Hashable, Sendable, CaseIterable {
   case overloaded = "OVERLOADED"
   case offsetTrimmed = "OFFSET_TRIMMED"
   case logGap = "LOG_GAP"
+  case logUnavailable = "LOG_UNAVAILABLE"
   case consumerUnknown = "CONSUMER_UNKNOWN"
   case deliveryUnknown = "DELIVERY_UNKNOWN"
   case tooManyListeners = "TOO_MANY_LISTENERS"
