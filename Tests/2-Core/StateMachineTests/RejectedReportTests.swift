@@ -58,6 +58,37 @@ import Units
     #expect(node.finished(grant.execution)?.state == .completed)
   }
 
+  @Test func jobIsOverdueWhenItsReportHasWaitedForAMinute() throws {
+    var (node, grant) = try start()
+    node.tick(after: .minutes(2))
+    reject(grant, &node)
+    node.machine = try node.reloaded()
+    let details = [TimeSpan.seconds(59), .seconds(61)].map {
+      node.machine.health(at: node.clock + $0).unhealthy.map(\.health.detail)
+    }
+    #expect(details == [[], ["REPORT"]])
+  }
+
+  enum FullQueue: CaseIterable { case own, sameWorker, tooSmall, otherWorker, version10 }
+
+  @Test(arguments: FullQueue.allCases, [false, true])
+  func completionWaitsOnlyIfOthersCanMakeRoom(full: FullQueue, isPerKey: Bool) throws {
+    var node = SingleNode(version: full == .version10 ? 10 : StateMachine.newestVersion)
+    let name = full == .own ? "default" : "next"
+    _ = node.job("a")
+    _ = node.job("b") { $0.queue = name }
+    _ = node.enqueue("a")
+    let isApart = full == .tooSmall || full == .otherWorker
+    let grants = node.dispatch([node.session(queues: isApart ? ["default"] : [])])
+    let queue = isPerKey ? Queue(name: name, depthLimitPerKey: 1) : Queue(name: name, depthLimit: 1)
+    node.send(.updateQueue, UpdateQueueRequest(queue: queue))
+    let request = EnqueueRequest(job: "b", fairnessKey: "k")
+    if full != .tooSmall { node.send(.enqueue, request) }
+    let outcome = node.complete(try #require(grants.first)) { $0.enqueues = [request, request] }
+    #expect(outcome.reason == (full == .otherWorker || full == .version10 ? .queueFull : nil))
+    #expect(node.send(.enqueue, request).reason == .queueFull)
+  }
+
   enum End: CaseIterable { case failed, snoozed, interrupted, dropped, closed, lost, waited }
 
   @Test(arguments: End.allCases)

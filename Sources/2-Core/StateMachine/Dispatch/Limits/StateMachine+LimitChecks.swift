@@ -27,7 +27,7 @@ extension StateMachine {
       let known = (gates.waiting[gate] ?? 0) + (gates.uncreated[gate] ?? 0)
       let depth = (added[gate] ?? known) + 1
       added[gate] = depth
-      guard depth <= limit else {
+      guard depth <= limit || mayExceed(limit, waiting: known, new.job, queue) else {
         throw .gate(GateRefusal(.keyFull, name: key, queue: queues[queue].name, limit: limit))
       }
     }

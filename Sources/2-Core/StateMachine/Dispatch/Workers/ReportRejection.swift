@@ -12,17 +12,21 @@ struct ReportRejection: Hashable, Sendable {
   var kind: Kind
   var reason: String
   var message: String
+  /// The time from the grant to the first rejection.
+  var after = TimeSpan.zero
 
   func write(to record: inout RecordWriter) {
     record.byte(kind.rawValue)
     record.text(reason)
     record.text(message)
+    record.duration(after)
   }
 
   static func read(from record: inout RecordReader) -> Self {
     Self(
-      kind: Kind(rawValue: record.byte()) ?? .failure, reason: record.text(), message: record.text()
-    )
+      kind: Kind(rawValue: record.byte()) ?? .failure, reason: record.text(),
+      message: record.text(),
+      after: record.duration())
   }
 }
 

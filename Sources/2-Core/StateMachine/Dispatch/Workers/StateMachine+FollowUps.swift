@@ -63,6 +63,17 @@ extension StateMachine {
     return planned
   }
 
+  /// Whether a follow-up may exceed a depth limit, because waiting might never help: the completion may
+  /// have more follow-ups than the limit allows, or occupy a slot that the queue needs to get shorter.
+  @inline(never)
+  func mayExceed(_ limit: UInt64, waiting: Int, _ job: Int32, _ queue: Int32) -> Bool {
+    guard let slot = entry.completing, waiting - 1_000_000 < limit else { return false }
+    if waiting < limit || executions[slot].queue == queue { return true }
+    let kind = jobs.kindName(jobs[job: job].current, queue, nil)
+    return sessions.index(of: executions[slot].session).map { mayRun(kind, on: sessions[$0]) }
+      == true
+  }
+
   /// Starts a follow-up, and returns the execution that represents it. The deduplication key is
   /// looked up again, because the report's events or an earlier follow-up may have taken it.
   mutating func start(followUp: NewExecution, in queue: String, _ output: inout ApplyOutput)

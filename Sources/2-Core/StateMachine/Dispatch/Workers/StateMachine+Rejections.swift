@@ -39,7 +39,10 @@ extension StateMachine {
     if rejection.kind == .completion, executions[slot].rejection?.kind != .completion {
       _ = extendLease(id, by: ReportRejection.maxWait, session: .none, &output)
     }
+    let after = executions[slot].rejection?.after ?? max(.zero, time - executions[slot].granted)
     executions[slot].rejection = rejection
+    executions[slot].rejection?.after = after
+    checkSoon(executions[slot].job, &output)
     putLive(slot, &output)
     output.leaderEffects.append(.changed(execution: id.execution))
     if rejection.kind == .completion, executions[slot].cancelling != nil {

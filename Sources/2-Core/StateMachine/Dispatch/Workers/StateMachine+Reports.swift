@@ -54,6 +54,8 @@ extension StateMachine {
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
       source: defaultSource(jobs[job: execution.job].name, kind: "job"),
       requesters: execution.options.sharedRequesters)
+    if version.follows(.rejectedReports) { entry.completing = slot }
+    defer { entry.completing = nil }
     if !report.events.isEmpty || !report.followUps.isEmpty,
       let refusal = refuse(events: report.events, followUps: report.followUps, from: origin)
     {
@@ -62,6 +64,7 @@ extension StateMachine {
     // Plan the follow-ups before `finish`, which removes a deleted job together with its last live
     // execution.
     let followUps = report.followUps.isEmpty ? [] : try plan(report.followUps, after: execution)
+    entry.completing = nil
     let attempt = record(
       of: slot, .completed, by: .complete, exitCode: report.exitCode, details: report.details)
     let waits = waitForChildren(slot, attempt, adding: followUps, &output)

@@ -25,6 +25,8 @@ struct EntryContext: Sendable {
   var touchedFreezes: [RecordID] = []
   /// The state of the execution that ended most recently.
   var lastState = ExecutionState.completed
+  /// The slot of the execution whose follow-ups are being checked.
+  var completing: Int32?
   /// The principal of the current command, if the command triggers a schedule.
   var triggeredBy = ""
   var audit = EntryAudit()

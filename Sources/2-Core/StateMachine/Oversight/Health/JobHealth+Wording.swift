@@ -64,6 +64,11 @@ extension JobHealth {
         \(look) \(execution)', fix the cause, and run the job again with 'clusterctl run \(job)'.
         """
       )
+    case .runningTooLong where detail == "REPORT":
+      return (
+        "\(run) has ended, but the cluster has not accepted its report for more than \(limitText)",
+        "See the cause, such as a full queue, with 'clusterctl execution get \(execution)'."
+      )
     case .runningTooLong:
       let cancel =
         "If the run is hanging, cancel it with 'clusterctl execution cancel \(execution)'."

@@ -131,7 +131,13 @@ extension StateMachine {
             reason: .workerLost, since: since, begins: since, grace: StateMachine.silenceGrace,
             execution: live.id, step: step, host: self.host(ofSession: live.session)))
       }
-      if let start = start(ofRun: live) {
+      if let rejection = live.rejection, let start = start(ofRun: live) {
+        let (since, limit) = (start + rejection.after, TimeSpan.minutes(1))
+        found.append(
+          JobProblem(
+            reason: .runningTooLong, since: since, begins: since + limit, execution: live.id,
+            limit: limit, detail: "REPORT", step: step, host: host))
+      } else if let start = start(ofRun: live) {
         let limit = limits[live.job] ?? runLimit(of: live.job)
         limits[live.job] = limit
         guard let limit else { continue }

@@ -60,7 +60,7 @@ extension StateMachine {
     let slot = queue ?? jobs[version: jobs[job: job].current].queue
     let depth = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
     let waiting = queues[slot].waiting + uncreatedExecutions(in: slot)
-    if UInt64(waiting + count) > depth {
+    if UInt64(waiting + count) > depth, !mayExceed(depth, waiting: waiting, job, slot) {
       return .queueFull(queues[slot].name, waiting: waiting, maximum: depth)
     }
     guard entry.room >= count else { return .entryFull }
