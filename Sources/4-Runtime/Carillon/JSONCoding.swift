@@ -9,10 +9,22 @@ enum JSONCoding {
     let encoder = JSONEncoder()
     // A request that is repeated with the same idempotency key must have the same bytes.
     encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
-    encoder.dateEncodingStrategy = .iso8601
+    encoder.dateEncodingStrategy = .custom { try text(of: $0).encode(to: $1) }
     do { return Bytes(try encoder.encode(value)) } catch {
       throw CarillonError(invalid: "cannot encode the \(name) as JSON: \(error)")
     }
+  }
+
+  /// Formats a date with the 0, 6 or 9 decimals that it needs. Foundation stops at milliseconds.
+  private static func text(of date: Date) throws -> String {
+    let seconds = date.timeIntervalSinceReferenceDate
+    guard seconds.isFinite else { throw CarillonError(invalid: "a date must be finite") }
+    let whole = Date(timeIntervalSinceReferenceDate: seconds.rounded(.down))
+    let rest = date.timeIntervalSince(whole)
+    let scale = whole.addingTimeInterval((rest * 1e6).rounded() / 1e6) == date ? 1e6 : 1e9
+    let digits = String(Int(scale + min(scale - 1, (rest * scale).rounded()))).dropFirst()
+    let fraction = rest == 0 ? "" : ".\(digits)"
+    return "\(whole.ISO8601Format().dropLast())\(fraction)Z"
   }
 
   /// Decodes a value. Empty input is treated as `{}`.

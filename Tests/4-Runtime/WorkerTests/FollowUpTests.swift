@@ -12,7 +12,8 @@ import Units
     let plain = EnqueueRequest(job: "a", payload: Bytes(#"{"password": "caf\u00e9"}"#.utf8))
     let secret = EnqueueRequest(job: "a", payload: Bytes(#"["a s3cret-value"]"#.utf8))
     try attempt.enqueue(plain)
-    for request in [secret, EnqueueRequest(job: "a", children: [secret])] {
+    let keyed = EnqueueRequest(job: "a", dedupKey: "s3cret-value")
+    for request in [secret, keyed, EnqueueRequest(job: "a", children: [secret])] {
       #expect(throws: HandlerLine.Problem.self) { try attempt.enqueue(request) }
     }
     #expect(attempt.take(closing: true)?.followUps == [plain])

@@ -105,11 +105,13 @@ package final class InProcessAttempt: Sendable {
     // A masked payload would be wrong without anybody noticing, and the real one must not be stored.
     let known = Masker(secrets: Array(secrets.values), usesDefaults: false, rules: []).secrets
     func isClean(_ one: EnqueueRequest) -> Bool {
-      known.mask(json: one.payload) == one.payload && one.children.allSatisfy(isClean)
+      let keys = [one.dedupKey, one.concurrencyKey, one.fairnessKey]
+      return (keys + one.labels.flatMap { [$0.key, $0.value] }).allSatisfy { known.mask($0) == $0 }
+        && known.mask(json: one.payload) == one.payload && one.children.allSatisfy(isClean)
     }
     guard isClean(request) else {
       throw HandlerLine.Problem(
-        "a follow-up's payload must not contain a secret: give the secret to job '\(request.job)'")
+        "a follow-up must not contain a secret: give the secret to job '\(request.job)'")
     }
     let size = request.encoded().count
     try state.withLock {
