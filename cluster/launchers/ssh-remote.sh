@@ -1,79 +1,118 @@
 # shellcheck shell=sh disable=SC2016,SC2154
-# The part of the ssh launcher that runs on the remote host. The launcher defines $id and send_outputs.
+# The part of the ssh launcher that runs on the remote host, after remote.sh and ssh-processes.sh.
 
-base=${TMPDIR:-/dev/shm}
-[ -w "$base" ] || base=/tmp
+# sudo clears TMPDIR, so the login's value arrives as an argument.
+for base in "${1:-${TMPDIR:-/dev/shm}}" /dev/shm /tmp; do [ ! -w "$base" ] || break; done
 folder=$base/carillon-$id
+read -r boot </proc/sys/kernel/random/boot_id
 
-# Prints the command's live processes: those of its session, and those that have left the session but
-# still have its launch ID in their environment.
-processes() {
-  grep -lsF "CARILLON_LAUNCHED=$id" /proc/[0-9]*/environ | cut -d/ -f3
-  # shellcheck disable=SC3067  # every shell on Linux has -O
-  [ -O "$folder" ] && [ -s "$folder/session" ] && read -r boot session start <"$folder/session" &&
-    [ "$boot" = "$(cat /proc/sys/kernel/random/boot_id)" ] || return 0
-  # If another process has the leader's ID, the session has ended.
-  cat /proc/[0-9]*/stat 2>/dev/null | awk -v session="$session" -v start="$start" '
-    { pid = $1; sub(/.*\) /, "") }
-    pid == session && $20 != start { reused = 1 }
-    $4 == session && $1 != "Z" { found = found pid "\n" }
-    END { if (!reused) printf "%s", found }'
-}
-
-# signal NAME: fails if no process is left.
-signal() {
-  left=$(processes | sort -u | tr '\n' ' ')
-  [ -n "$left" ] || return 1
-  # shellcheck disable=SC2086
-  kill -s "$1" $left 2>/dev/null || true
-}
-
-end_all() {
-  for pause in 0 0 0 1 1 1 2 0; do
-    signal KILL || { rm -rf "$folder"; return 0; }
-    sleep $pause
+check_host() {
+  for tool in setsid mkfifo sleep awk grep cut tr; do
+    command -v $tool >/dev/null && [ -e /proc/self/stat ] && continue
+    echo "the host must run Linux and have the program $tool" >&2
+    return 1
   done
-  echo "cannot kill these processes on $(uname -n): $left" >&2
-  return 1
 }
 
-# A `run` may still be on its way. `stop` leaves a mark and then looks for processes, while `run` records
-# its session and then looks for the mark, so at least one of them notices the other.
-stop() {
-  find "$base/" -maxdepth 1 -name 'carillon-*.stopped' -mtime +0 -exec rmdir {} + 2>/dev/null
-  mkdir -p "$folder.stopped"
-  end_all && [ -d "$folder.stopped" ]
+# shellcheck disable=SC2086
+signal() { kill -s "$1" $left 2>/dev/null; }
+
+# Kills the command's processes, and fails if any remains.
+end_all() {
+  for delay in false false pause pause 'sleep 1'; do
+    find_left || return 0
+    signal KILL
+    $delay
+  done
+  ! find_left
 }
+
+stop() {
+  check_host && mark_stopped || return
+  # shellcheck disable=SC3067  # Every shell on Linux has -O.
+  if [ -e "$folder" ] && [ ! -O "$folder" ]; then
+    echo "$folder belongs to another user" >&2
+    return 1
+  elif ! end_all || has_writer stdout || has_writer stderr; then
+    echo "$(id -un) cannot kill these processes: $(name_left); end them on the host, and use the option" \
+      "'become' instead of sudo or su" >&2
+    return 1
+  fi
+  rm -rf "$folder"
+  echo stopped
+}
+
+copy_word() { read -r word && echo "$word"; }
 
 # Ends the command when the launcher's connection closes or is silent for a minute.
 guard() {
-  last=
-  while word=$(timeout 60 sh -c 'read -r word && echo "$word"'); do
-    if [ "$word" = term ] && [ "$last" != term ]; then signal TERM && last=term; fi
+  while word=$(within 60 copy_word) && [ -n "$word" ]; do
+    if [ "$word" = term ] && ! is_interrupted && left=$(processes) && [ -n "$left" ]; then
+      true >"$folder/interrupted"
+      signal TERM
+    fi
   done
   stop
 }
 
+# Copies the command's output to the connection. Kept processes must neither hold the connection open nor
+# die of SIGPIPE, so their output is discarded after a mark.
+relay() {
+  exec 3<&0 8>&-
+  [ "$background" = keep ] || exec cat
+  while IFS= read -r line && [ "$line" = "${line%"kept-$id"}" ]; do printf '%s\n' "$line"; done
+  printf %s "${line%"kept-$id"}"
+  cat <&3 >/dev/null &
+}
+
+# Runs the command in a new session. Nothing is written to the pipe `witness`: the command's processes only
+# inherit it.
+start_command() (
+  exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 8>&-
+  # `stop` sees the open pipes from now on.
+  ! is_stopped || exit
+  exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
+    sh "$folder" "$boot" "$(stat_field $$ 6) $audit"
+)
+
+# prepare SCRIPT
+prepare() {
+  check_host || return
+  ! is_stopped || { echo "the attempt has already been stopped" >&2; return 1; }
+  mkdir -m 700 "$folder" || return
+  printf '%s\n' "$1" >"$folder/start" && mkfifo "$folder/stdout" "$folder/stderr" "$folder/witness" && return
+  rm -rf "$folder"
+  return 1
+}
+
 # run SCRIPT
 run() {
-  echo "started-$id"
-  for tool in setsid timeout awk grep cut sort tr; do
-    command -v $tool >/dev/null && [ -e /proc/self/stat ] && continue
-    echo "ssh launcher: the remote host must run Linux and have the program $tool" >&2
-    return 69
-  done
-  mkdir -m 700 "$folder" || return 69
-  printf '%s\n' "$1" >"$folder/start" || { rm -rf "$folder"; return 69; }
+  exec 3<&0 8>&2
+  # shellcheck disable=SC3013  # The launcher would not receive the records.
+  [ ! /proc/self/fd/1 -ef /proc/self/fd/2 ] || { echo "the login must not redirect standard error"; return 69; }
+  record ready
+  prepare "$1" || { record end '69 clean'; return; }
+  exec 2>/dev/null
+  [ -z "${SUDO_UID:-}" ] || cd || cd / || return
+  enter_audit_session
+  ! hides_processes || record_scope
   trap : PIPE HUP
-  exec 3<&0 4>&2 2>/dev/null
-  guard <&3 >/dev/null 4>&- &
-  setsid sh -c 'exec 2>&4 3<&- 4>&-
-    echo "$(cat /proc/sys/kernel/random/boot_id) $$ $(cut -d" " -f22 /proc/$$/stat)" >"$1/session" &&
-      [ ! -e "$1.stopped" ] && . "$1/start"' sh "$folder"
+  (exec >/dev/null 8>&- && guard) &
+  guard=$!
+  (exec <"$folder/stdout" && relay) &
+  relays=$!
+  (exec <"$folder/stderr" >&8 && relay) &
+  relays="$relays $!"
+  start_command
   status=$?
-  send_outputs "$folder"
-  kill $!
-  # After status 255, the launcher does not assume that everything has ended.
-  end_all 2>&4 || status=255
-  return $status
+  settle
+  [ "$state" != left ] || ! end_all || state=clean
+  [ "$state" != kept ] || for pipe in stdout stderr; do echo "kept-$id" 1<>"$folder/$pipe"; done
+  # shellcheck disable=SC2086
+  if [ "$state" = left ] || is_stopped; then kill $relays; else wait $relays; fi
+  kill $guard
+  # The status of a command that `stop` has killed says nothing about the job.
+  if is_stopped; then stop >/dev/null; return 69; fi
+  report_end $status "$state"
+  [ "$state" = left ] || rm -rf "$folder"
 }

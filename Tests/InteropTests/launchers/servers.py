@@ -8,7 +8,9 @@ import os
 import shutil
 import subprocess
 import threading
+import urllib.parse
 from contextlib import suppress
+from functools import cache
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
@@ -16,7 +18,7 @@ from nodes import BIN, ROOT, free_port, wait_for_port
 
 TOP = Path("/run/suite")
 PREFIX, SHARED = TOP / "prefix", TOP / "shared"
-USERS = {"worker": 47001, "remote": 47002}
+USERS = {"worker": 47001, "remote": 47002, "app": 47003}
 PATH = "/usr/sbin:/usr/bin:/sbin:/bin"
 IMAGE = "localhost/box:1"
 # These settings work on any test machine, whatever its control groups, limits and file system.
@@ -28,6 +30,11 @@ default_ulimits = ["nofile=1024:1024", "nproc=1024:1024"]
 runtime = "runc"
 cgroup_manager = "cgroupfs"
 events_logger = "none"
+"""
+PAM = """
+auth required pam_permit.so
+account required pam_permit.so
+session required pam_loginuid.so
 """
 STORAGE = """
 [storage]
@@ -50,11 +57,12 @@ def as_user(name):
 
 
 def replace(path, text):
-    copy = TOP / Path(path).name
+    copy = TOP / path[1:].replace("/", "-")
     copy.write_text(text)
     call("mount", "--bind", copy, path)
 
 
+@cache
 def prepare_host():
     assert os.getppid() == 1, "start this suite with Tests/InteropTests/run"
     os.umask(0o022)
@@ -72,6 +80,10 @@ def prepare_host():
     replace("/etc/group", "".join(f"{name}:*:{number}:\n" for name, number in accounts))
     for path in "/etc/subuid", "/etc/subgid":
         replace(path, "worker:500000:65536\n")
+    replace(
+        "/etc/sudoers", "Defaults !fqdn, !syslog, use_pty\nremote ALL=(app,root) NOPASSWD: ALL\n"
+    )
+    replace("/etc/pam.d/sshd", PAM)
     for name, number in accounts:
         (TOP / name).mkdir()
         os.chown(TOP / name, number, number)
@@ -87,7 +99,8 @@ def prepare_host():
     (settings / "policy.json").write_text('{"default": [{"type": "insecureAcceptAnything"}]}')
 
 
-def import_image(user):
+@cache
+def store_image(user):
     archive, programs = TOP / "image.tar", TOP / "image/bin"
     if not archive.exists():
         programs.mkdir(parents=True)
@@ -96,6 +109,10 @@ def import_image(user):
             (programs / name).symlink_to("busybox")
         call("tar", "-cf", archive, "-C", programs.parent, ".")
     call(*as_user(user), "podman", "import", archive, IMAGE)
+
+
+def import_image(user):
+    store_image(user)
     # This ends podman's pause process, so that the first job finds the host as it is after a boot.
     call(*as_user(user), "podman", "system", "migrate")
 
@@ -132,20 +149,23 @@ def command_lines():
     return {pid: line.replace("\0", " ").strip() for pid, line in lines.items()}
 
 
+@cache
 def new_key(name):
     call("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-C", "test", "-f", TOP / name)
     return (TOP / f"{name}.pub").read_text().strip()
 
 
 class SSHServer:
-    def __init__(self):
+    """All servers have the same keys. `wrap` is the prefix of the command that starts sshd."""
+
+    def __init__(self, *settings, wrap=()):
         self.port, self.host_key = free_port(), new_key("host-key")
         self.client_key = new_key("client-key")
         self.admit(True)
-        settings = f"ListenAddress=127.0.0.1:{self.port}", f"AuthorizedKeysFile={TOP}/admitted"
+        settings += f"ListenAddress=127.0.0.1:{self.port}", f"AuthorizedKeysFile={TOP}/admitted"
         # The default key exchange takes ten times as long.
         flags = [f"-o{one}" for one in (*settings, "KexAlgorithms=curve25519-sha256")]
-        call("/usr/sbin/sshd", "-f", "/dev/null", "-h", TOP / "host-key", *flags)
+        call(*wrap, "/usr/sbin/sshd", "-f", "/dev/null", "-h", TOP / "host-key", *flags)
         wait_for_port(self.port)
 
     def admit(self, is_open):
@@ -153,11 +173,17 @@ class SSHServer:
 
 
 class WebServer(ThreadingHTTPServer):
-    """Responds to /STATUS with that status, and to /hang not at all. It echoes X-Retry as Retry-After."""
+    """Responds to /STATUS with that status, and to /hang not at all. It echoes X-Retry as Retry-After.
 
-    def __init__(self):
+    The response to /STATUS/echo is the request's body, with its content type.
+    """
+
+    def __init__(self, tls=None):
         super().__init__(("127.0.0.1", 0), Responder)
         self.url, self.requests = f"http://127.0.0.1:{self.server_port}", []
+        if tls:
+            self.socket = tls.wrap_socket(self.socket, server_side=True)
+            self.url = self.url.replace("http", "https")
         threading.Thread(target=self.serve_forever, daemon=True).start()
 
 
@@ -168,10 +194,11 @@ class Responder(BaseHTTPRequestHandler):
         if self.path == "/hang":
             self.rfile.read()
             return
-        self.send_response(int(self.path[1:4]))
+        self.send_response(int(urllib.parse.urlsplit(self.path).path[1:4]))
         self.send_header("Retry-After", self.headers.get("X-Retry", "soon"))
+        self.send_header("Content-Type", self.headers.get("Content-Type", "text/plain"))
         self.end_headers()
-        self.wfile.write(b"the response\n")
+        self.wfile.write(self.body if self.path.endswith("/echo") else b"the response\n")
 
     do_GET = do_POST
 

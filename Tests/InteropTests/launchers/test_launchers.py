@@ -160,6 +160,12 @@ class Commands:
         self.assertEqual(outcomes, ["LOST", "COMPLETED"])
         self.assert_gone(run)
 
+    def test_kept_process_outlives_the_attempt(self):
+        run = Run("SLEEP & echo 42 >&3", *self.via(), "--keep-background")
+        self.assertEqual(run.end("COMPLETED")["result"], 42)
+        os.kill(run.asleep().pop(), signal.SIGKILL)
+        eventually("nothing is left", lambda: not containers())
+
     def test_parallel_steps_use_the_launcher_of_their_job(self):
         steps = [f'--step=s{n} -- [ -n "$CARILLON_LAUNCHED" ]' for n in range(4)]
         run = Run("", *self.via(), *steps)
@@ -233,8 +239,9 @@ class SSH(Commands, Case):
             worker.start().wait_for("the launcher cannot stop")
             self.assertEqual((run.get()["attempt"], len(run.sleepers())), (1, 1))
         sshd.admit(True)
-        # The first worker's outcome has survived, so the attempt does not count as lost.
-        self.assertEqual(run.end("COMPLETED")["attempts"][0]["exitCode"], 255)
+        # The first worker's outcome has survived.
+        first = run.end("COMPLETED")["attempts"][0]
+        self.assertIn("the connection to 127.0.0.1 was lost", first["error"])
         self.assert_gone(run)
         self.assertEqual(run.health()["state"], "HEALTHY")
 

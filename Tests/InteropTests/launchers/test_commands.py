@@ -1,0 +1,196 @@
+"""The ssh and podman launchers, called directly, with real sshd, sudo, su, BusyBox and podman."""
+
+import json
+import os
+import signal
+import unittest
+from functools import cache
+from pathlib import Path
+
+import servers
+from calls import Attempt, Call
+from nodes import eventually, free_port
+from servers import IMAGE, SHARED, TOP, SSHServer, command_lines, containers
+
+# A server that somebody has started by hand shares its audit session with all its connections.
+BY_HAND = "sh", "-c", 'printf 0 >/proc/self/loginuid; exec "$@"', "sh"
+HIDEPID = "unshare", "-m", "sh", "-c", 'mount -t proc -o hidepid=2 proc /proc && exec "$@"', "sh"
+DETACHED = "</dev/null >/dev/null 2>&1 9>&-"
+
+
+@cache
+def setUpModule():
+    global plain, pam, by_hand, busybox, hidden
+    servers.prepare_host()
+    servers.import_image("worker")
+    (TOP / "busybox").mkdir()
+    servers.call("/bin/busybox", "--install", "-s", TOP / "busybox")
+    plain, pam = SSHServer(), SSHServer("UsePAM=yes")
+    by_hand, hidden = SSHServer(wrap=BY_HAND), SSHServer(wrap=HIDEPID)
+    busybox = SSHServer(f"SetEnv=PATH={TOP}/busybox", wrap=BY_HAND)
+
+
+def ssh(command, server=None, **settings):
+    usual = {"host": "127.0.0.1", "port": (server or plain).port, "user": "remote"}
+    usual |= {"host_key": plain.host_key, "key": (TOP / "client-key").read_text()}
+    return Attempt("ssh", command, **usual | settings)
+
+
+class Commands:
+    """The rules that hold both in a container and on a remote host."""
+
+    def test_results_outputs_and_both_streams_arrive_unchanged(self):
+        command = r"""printf '[1,\n"a\\n"]' >&3; echo '{"final": true}' >&4; printf 'a\0b'
+            eval 'echo a=b >$CARILLON_''OUTPUT'; printf broken >&2; exit 255"""
+        call = self.attempt(command).run().expect(255)
+        self.assertEqual((json.loads(call.result), call.report), ([1, "a\n"], {"final": True}))
+        self.assertEqual(
+            (call.log, call.read("err"), call.read("outputs")), ("a\0b", "broken\n", "a=b\n")
+        )
+
+    def test_missing_directory_or_interpreter_is_not_an_exit_code(self):
+        self.attempt("true", DIRECTORY="/absent").run().expect(
+            2, "not_started", "directory '/absent'"
+        )
+        self.attempt("#!/bin/absent\n").run().expect(127, "not_started", "program '/bin/absent'")
+
+    def test_sigint_is_not_ignored(self):
+        self.attempt("kill -INT $$; true").run().expect(130)
+
+    def test_remaining_processes_get_time_to_finish_and_their_end_is_logged(self):
+        attempt = self.attempt("setsid SLEEP & (sleep 0.1; echo late) & echo broken >&2; exit 3")
+        call = attempt.run().expect(3, error="broken")
+        self.assertRegex(call.log, r"late\nkilling .* left running: sleep \(\d+\)\n")
+        self.assertFalse(attempt.sleepers())
+
+    def test_kept_processes_survive_stop_and_can_still_write(self):
+        command = f"(SLEEP; echo a; echo b >&2; : >{SHARED}/$CARILLON_EXECUTION) & echo up"
+        attempt = self.attempt(command, BACKGROUND="keep")
+        log = attempt.run().expect().log
+        self.assertIn("up\n", log)
+        self.assertIn("keep running", log)
+        attempt.stop().expect()
+        attempt.asleep()
+        attempt.wake()
+        eventually("the service goes on", (SHARED / attempt.id).exists)
+        eventually("no container is left", lambda: not containers())
+
+    def test_run_after_stop_starts_nothing(self):
+        attempt = self.attempt("echo ran")
+        attempt.stop().expect()
+        self.assertEqual(attempt.run().expect(69, "not_started", "already been stopped").log, "")
+
+
+class Podman(Commands, unittest.TestCase):
+    def attempt(self, command, **settings):
+        usual = {"image": IMAGE, "volumes": f"{SHARED}:{SHARED}"}
+        attempt = Attempt("podman", command, **usual | settings)
+        self.addCleanup(lambda: attempt.stop().expect())
+        return attempt
+
+    def test_check_fails_for_a_user_who_cannot_use_the_engine(self):
+        Call(Attempt("podman", ""), "check", {}).expect()
+        (TOP / "app/.local").touch()
+        Call(Attempt("podman", "", caller="app"), "check", {}).expect(
+            69, error="podman does not work"
+        )
+
+
+class SSH(Commands, unittest.TestCase):
+    def attempt(self, command, **settings):
+        return ssh(command, become="app", **settings)
+
+    def test_command_becomes_the_user_in_its_home(self):
+        call = ssh('echo "$(id -un) $PWD" >/dev/stdout', become="app").run().expect()
+        self.assertEqual(call.log, f"app {TOP}/app\n")
+
+    def test_ordinary_command_ends_cleanly_on_every_kind_of_host(self):
+        for server in plain, pam, by_hand, busybox, hidden:
+            call = ssh("echo 1 >&3", server).run().expect()
+            self.assertEqual((call.result, call.log, call.is_clean), ("1\n", "", True))
+
+    def test_stop_ends_what_has_left_the_session_and_nothing_else(self):
+        daemon = f"su - app -c 'setsid SLEEP {DETACHED} &'; SLEEP"
+        cases = [
+            (plain, daemon, {"user": "root"}),
+            (pam, daemon, {"user": "root"}),
+            (pam, daemon, {"become": "root"}),
+            (pam, f"(env -i setsid SLEEP {DETACHED} &); SLEEP", {}),
+            (by_hand, "su - app -c '(SLEEP &); SLEEP | cat'", {"user": "root"}),
+            (busybox, f"(setsid SLEEP {DETACHED} &); SLEEP", {}),
+            (hidden, "SLEEP | SLEEP", {"become": "app"}),
+        ]
+        for server, command, options in cases:
+            with self.subTest(command, **options):
+                attempt, other = ssh(command, server, **options), ssh("SLEEP", server)
+                call = attempt.run()
+                attempt.asleep(2)
+                other_call = other.run()
+                other.asleep()
+                attempt.stop().expect()
+                self.assertEqual((len(attempt.sleepers()), len(other.sleepers())), (0, 1))
+                call.expect(255, "unknown")
+                other_call.signal(signal.SIGTERM).expect(143)
+
+    def test_stop_does_not_confirm_what_it_cannot_kill_or_see(self):
+        attempts = [
+            ssh("sudo -u app sh -c 'SLEEP &'"),
+            ssh(f"sudo sh -c 'SLEEP {DETACHED} &'", hidden),
+            ssh("sudo sh -c 'setsid SLEEP &'", hidden),
+        ]
+        calls = [attempt.run() for attempt in attempts]
+        for attempt in attempts:
+            attempt.asleep()
+        self.assertFalse(calls[0].expect().is_clean)
+        for stop in [attempt.stop() for attempt in attempts]:
+            stop.expect(69, error="on 127.0.0.1 has ended: remote cannot kill these processes")
+        for attempt, call in zip(attempts, calls, strict=True):
+            attempt.wake()
+            call.wait()
+            attempt.stop().expect()
+
+    def test_another_machine_does_not_confirm_for_its_own_loopback_address(self):
+        ssh("true", host_key=None).stop(ELSEWHERE=1).expect(69, error="another machine")
+
+    def test_lost_connection_is_reported_and_ends_the_command(self):
+        attempt = ssh("SLEEP", user="app")
+        call = attempt.run()
+        eventually("the start", lambda: "started" in call.read("work/records"))
+        attempt.asleep()
+        for pid, line in command_lines().items():
+            if line.startswith("sshd: app@"):
+                os.kill(pid, signal.SIGKILL)
+        self.assertFalse(call.expect(255, "disconnected", "127.0.0.1").is_clean)
+        eventually("the cleanup", lambda: not Path(f"/dev/shm/carillon-{attempt.id}").exists())
+        self.assertFalse(attempt.sleepers())
+
+    def test_jump_host_gets_the_secret_key_even_without_its_final_newline(self):
+        key = (TOP / "client-key").read_text().strip()
+        jump = {"jump": f"app@127.0.0.1:{pam.port}", "jump_host_key": pam.host_key}
+        attempt = ssh("grep -qa '^sshd: app' /proc/*/cmdline", key=key, **jump)
+        attempt.run().expect()
+        attempt.stop().expect()
+
+    def test_error_names_the_host_and_the_cause_and_leaves_nothing_to_stop(self):
+        closed, other = free_port(), servers.new_key("other")
+        jump = {"jump": f"app@127.0.0.1:{pam.port}", "jump_host_key": pam.host_key}
+        cases = [
+            ({"port": closed}, "cannot connect to 127.0.0.1: .*Connection refused"),
+            ({"user": "absent"}, "cannot connect to 127.0.0.1: .*Permission denied"),
+            ({"host_key": other}, "key of 127.0.0.1 is unknown or has changed.* host_key"),
+            ({"become": "worker"}, "become 'worker' on 127.0.0.1: .*password is required"),
+            ({"become": "absent"}, "become 'absent' on 127.0.0.1: .*unknown user"),
+            (jump | {"jump_host_key": other}, "key of the jump host app@.*jump_host_key"),
+            (jump | {"host_key": other}, "key of 127.0.0.1 is unknown"),
+            (jump | {"port": closed}, "through the jump host .*Connection refused"),
+            ({"become": "-s"}, "invalid value"),
+            ({"become": "app;id"}, "invalid value"),
+            ({"jump": "-V"}, "invalid value"),
+            ({"jump": "$(id)"}, "invalid value"),
+        ]
+        for options, error in cases:
+            with self.subTest(error):
+                call = ssh("true", **options).run().wait()
+                self.assertRegex(call.error, error)
+                self.assertEqual((call.outcome, call.is_clean), ("not_started", True))
+                self.assertRegex(ssh("true", **options).stop().wait().error, error)

@@ -1,0 +1,96 @@
+# shellcheck shell=sh disable=SC2154
+# Functions that run beside the command, in a container or on an SSH host. The launcher defines $id and
+# $background. The script that follows defines $folder and `find_left`, which sets $left to the IDs of the
+# command's processes, and fails if none is left.
+
+# record KIND [TEXT]: sends a marked line to the launcher. Descriptor 8 is the original standard error.
+record() { printf 'record-%s %s %s\n' "$id" "$1" "${2:-}" >&8; }
+
+# report_end STATUS clean|kept|left
+report_end() {
+  for kind in result events outputs; do
+    [ -f "$folder/$kind" ] || continue
+    while IFS= read -r line || [ -n "$line" ]; do record $kind "$line"; done <"$folder/$kind"
+  done
+  record end "$1 $2"
+}
+
+# A `run` may still be on its way when `stop` is called. `stop` leaves a mark and then looks for the command,
+# while `run` makes itself visible and then looks for the mark, so at least one of them notices the other.
+# The mark has several copies, because systemd may clear /dev/shm at a logout, and a disk may be full.
+mark_stopped() {
+  for place in /dev/shm /var/tmp "${base:-/dev/shm}"; do
+    find "$place/" -maxdepth 1 -name 'carillon-*.stopped' -mtime +6 -exec rmdir {} + || true
+    mkdir -p "$place/carillon-$id.stopped" || true
+  done 2>/dev/null
+  is_stopped || { echo "cannot write to /dev/shm or /var/tmp" >&2; return 1; }
+}
+
+is_stopped() {
+  for place in /dev/shm /var/tmp "${base:-/dev/shm}"; do
+    [ ! -d "$place/carillon-$id.stopped" ] || return 0
+  done
+  return 1
+}
+
+pause() { sleep 0.2 || sleep 1; }
+
+# Prints the first ten processes of $left with their names.
+name_left() {
+  count=0 names=''
+  for pid in $left; do
+    [ $((count += 1)) -le 10 ] || { names="$names, ..." && break; }
+    read -r name 2>/dev/null <"/proc/$pid/comm" && names="$names, $name ($pid)"
+  done
+  names=${names#, }
+  printf '%s\n' "${names:-(not visible to this user)}"
+}
+
+# Sets $now in hundredths of a second, and $written to the number of bytes that $left have written.
+measure() {
+  read -r now _ </proc/uptime
+  now=$((${now%.*} * 100 + 1${now#*.} - 100)) written=0
+  for pid in $left; do
+    { read -r _ && read -r _ bytes; } <"/proc/$pid/io" && written=$((written + bytes))
+  done
+}
+
+# Waits until the remaining processes have written nothing for two seconds, but for at most ten.
+# Fails if they have all exited.
+outlast_grace() {
+  measure
+  deadline=$((now + 1000)) before=''
+  while [ $now -lt $deadline ] && ! is_stopped; do
+    [ "$written" = "$before" ] || before=$written quiet_until=$((now + 200))
+    [ $now -lt "$quiet_until" ] || break
+    pause
+    find_left || return 1
+    measure
+  done
+}
+
+is_interrupted() { [ -e "$folder/interrupted" ] || is_stopped; }
+
+# Treats the processes that outlive the command as a worker does, and sets $state to clean, kept, or left
+# if the caller must kill them. Notes go to standard output, where they do not replace the command's error.
+# shellcheck disable=SC2034
+settle() {
+  state=clean
+  find_left || return 0
+  if [ "$background" = keep ] && ! is_interrupted; then
+    pause
+    find_left || return 0
+    state=kept
+    echo "these background processes keep running, and their further output is discarded: $(name_left)"
+    return
+  elif [ "$background" = wait ] && ! is_interrupted; then
+    echo "waiting for these background processes: $(name_left)"
+    until is_interrupted; do
+      sleep 1
+      find_left || return 0
+    done
+  fi
+  outlast_grace || return 0
+  state=left
+  echo "killing these processes, which were left running: $(name_left)"
+}

@@ -1,0 +1,158 @@
+# shellcheck shell=bash disable=SC2016,SC2034
+# Runs a command through a client program, such as ssh or podman. A script travels to the other side on the
+# client's standard input, and records come back as marked lines on its standard error (see remote.sh).
+
+# Prints each argument as a literal word of the POSIX shell, followed by a space.
+quote() {
+  local word escaped="'\"'\"'"
+  for word; do printf "'%s' " "${word//\'/"$escaped"}"; done
+}
+
+# copy_to NAME: prints commands that write the bytes on standard input to the file "$1"/NAME.
+copy_to() {
+  echo '{ :'
+  od -An -v -to1 -w1024 | sed "s/ /\\\\/g; s/.*/printf '&'/"
+  printf '} >"$1"/%s\n' "$(quote "$1")"
+}
+
+# begin_script FILE…: opens a group, which the caller closes. The other shell reads the whole group before it
+# runs any of it, so a script that is cut off does nothing.
+begin_script() {
+  printf '{ id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" "$(quote "${CARILLON_BACKGROUND:-}")"
+  (cd "${0%/*}" && cat remote.sh "$@")
+}
+
+# start_script [VARIABLE]: prints a script that recreates the job's input, files and variables in another
+# place, and then becomes the command. The script's argument is an existing private directory. It uses no
+# variables of its own, and handles values only with builtins, so that none appears in a process list.
+# VARIABLE names a secret file that stays on this host.
+start_script() {
+  local name source files descriptors private=CARILLON_VAR_${1:-}
+  echo 'set -e'
+  copy_to input
+  read -ra descriptors <<<"$CARILLON_DESCRIPTORS"
+  for name in "${descriptors[@]}"; do
+    copy_to "descriptor-$name" <&"$name"
+    echo "exec $name<\"\$1/descriptor-$name\""
+  done
+  read -ra files <<<"${CARILLON_VAR_CARILLON_SECRET_NAMES:-}"
+  for name in "${files[@]}"; do
+    source=$CARILLON_VAR_CARILLON_SECRETS/$name name=secrets/$name
+    [ "$source" != "${!private:-}" ] || continue
+    printf 'mkdir -p "$1"/%s\n' "$(quote "${name%/*}")"
+    copy_to "$name" <"$source"
+  done
+  for source in "${!CARILLON_VAR_@}"; do
+    name=${source#CARILLON_VAR_}
+    if [ "$source" = "$private" ]; then
+      continue
+    elif [ "$name" = CARILLON_SECRETS ]; then
+      echo 'export CARILLON_SECRETS="$1/secrets"'
+    elif [[ " $CARILLON_FILES " == *" $name "* ]]; then
+      copy_to "file-$name" <"${!source}"
+      # ssh and psql refuse a secret file that others could read.
+      echo "PATH=/usr/bin:/bin chmod 600 \"\$1/file-$name\"; export $name=\"\$1/file-$name\""
+    else
+      quote export "$name=${!source}" && echo
+    fi
+  done
+  [ -z "${CARILLON_OUTPUT:-}" ] || echo 'export CARILLON_OUTPUT="$1/outputs"; : >"$CARILLON_OUTPUT"'
+  [ -n "${passes_descriptors:-}" ] || echo 'exec 3>>"$1/result" 4>>"$1/events"'
+  echo 'export CARILLON_RESULT_FD=3 CARILLON_EVENTS_FD=4'
+  exec_command
+}
+
+# Prints the end of the start script. Whatever fails before the record `started` is not the command's failure.
+exec_command() {
+  local program=$CARILLON_SHELL argument arguments mark=$CARILLON_LAUNCH_ID
+  # This marks the command's processes. The launcher, which may be on the same host, does not have it.
+  [ "${CARILLON_BACKGROUND:-}" != keep ] || mark=keep-$mark
+  quote export "CARILLON_LAUNCHED=$mark" && echo
+  [ -z "$CARILLON_DIRECTORY" ] ||
+    require "$(quote cd "$CARILLON_DIRECTORY")" "cannot enter the directory '$CARILLON_DIRECTORY'" 2
+  if [[ $CARILLON_COMMAND == '#!'* ]]; then
+    read -r program argument <<<"${CARILLON_COMMAND:2}"
+    printf %s "$CARILLON_COMMAND" | copy_to script
+    arguments=$(quote ${argument:+"$argument"})'"$1/script"'
+  else
+    arguments=$(quote -c "$CARILLON_COMMAND")
+  fi
+  local test=(command -v)
+  [[ $program != */* ]] || test=(test -x)
+  require "$(quote "${test[@]}" "$program")>/dev/null" "cannot run the program '$program'" 127
+  echo "printf 'record-%s started \\n' $(quote "$CARILLON_LAUNCH_ID") >&2"
+  printf 'exec %s%s <"$1/input"\n' "$(quote "$program")" "$arguments"
+}
+
+# require COMMAND MESSAGE STATUS: prints a line that ends the script if the command fails.
+require() { printf '{ %s; } 2>/dev/null || { %s>&2; exit %s; }\n' "$1" "$(quote printf '%s\n' "$2")" "$3"; }
+
+# forward_sigterm [HEARTBEAT]: prints the heartbeat every ten seconds, and after SIGTERM prints `term` every
+# second. Does not return.
+forward_sigterm() {
+  local word=${1:-}
+  trap 'word=term' TERM
+  trap 'kill -KILL $! 2>/dev/null; wait; exit' USR1
+  while [ -z "$word" ] || echo "$word"; do
+    if [ "$word" = term ]; then sleep 1 & else sleep 10 & fi
+    wait $! || true
+  done 2>/dev/null
+}
+
+# Copies standard input up to the record `end`, and moves the records to the file `records`. The file `errors`
+# receives a copy of the lines that precede the command's start.
+receive_records() {
+  # The brackets keep the mark itself out of process lists.
+  local mark="record[-]$CARILLON_LAUNCH_ID "
+  trap '' TERM
+  exec stdbuf -oL -eL sed -n "
+    0,/${mark}started/ {
+      /$mark/! w errors
+    }
+    /$mark/! {
+      w /dev/stderr
+      b
+    }
+    h; s/$mark.*//; /./w /dev/stderr
+    g; s/.*$mark//p
+    /^end /q" >records
+}
+
+has_record() { grep -qs "^$1 " records; }
+
+# start_client FUNCTION: starts the client in the background, with the launcher's `feed` as its input.
+start_client() {
+  local input errors
+  exec {errors}> >(receive_records)
+  receiver=$!
+  exec {input}< <(exec {errors}>&-; feed)
+  feeder=$!
+  (exec <&"$input" 2>&"$errors" {input}<&- {errors}>&-; "$1") &
+  client=$!
+  exec {input}<&- {errors}>&-
+}
+
+# Waits for the last record. If it is `end`, this sets `end_status` and `end_state`, and passes on what the
+# command has written.
+await_records() {
+  await "$receiver"
+  end_status='' end_state=''
+  [[ $(tail -n 1 records) =~ ^end\ ([0-9]+)\ (clean|kept|left)$ ]] || return 0
+  end_status=${BASH_REMATCH[1]} end_state=${BASH_REMATCH[2]}
+  sed -n 's/^result //p' records >&3
+  sed -n 's/^events //p' records >&4
+  [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >>"$CARILLON_OUTPUT"
+}
+
+# Sets `status` to the client's exit status.
+await_client() {
+  await "$client" 2>/dev/null
+  kill -USR1 "$feeder" 2>/dev/null || true
+}
+
+# Waits for a background process despite trapped signals, and sets `status` to its exit status.
+await() {
+  until wait "$1"; do kill -0 "$1" 2>/dev/null || break; done
+  status=0
+  wait "$1" || status=$?
+}
