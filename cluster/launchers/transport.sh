@@ -2,6 +2,9 @@
 # Runs a command through a client program, such as ssh or podman. A script travels to the other side on the
 # client's standard input, and records come back as marked lines on its standard error (see remote.sh).
 
+# How the command's descriptors 3 and 4 reach the worker: as-records, directly or never.
+descriptors_travel=as-records
+
 # Prints each argument as a literal word of the POSIX shell, followed by a space.
 quote() {
   local word escaped="'\"'\"'"
@@ -57,8 +60,8 @@ start_script() {
     fi
   done
   [ -z "${CARILLON_OUTPUT:-}" ] || echo 'export CARILLON_OUTPUT="$1/outputs"; : >"$CARILLON_OUTPUT"'
-  [ -n "${passes_descriptors:-}" ] || echo 'exec 3>>"$1/result" 4>>"$1/events"'
-  echo 'export CARILLON_RESULT_FD=3 CARILLON_EVENTS_FD=4'
+  [ "$descriptors_travel" != as-records ] || echo 'exec 3>>"$1/result" 4>>"$1/events"'
+  [ "$descriptors_travel" = never ] || echo 'export CARILLON_RESULT_FD=3 CARILLON_EVENTS_FD=4'
   exec_command
 }
 
@@ -139,7 +142,7 @@ await_records() {
   end_status='' end_state=''
   [[ $(tail -n 1 records) =~ ^end\ ([0-9]+)\ (clean|kept|left)$ ]] || return 0
   end_status=${BASH_REMATCH[1]} end_state=${BASH_REMATCH[2]}
-  sed -n 's/^result //p' records >&3
+  ! has_record result || sed -n 's/^result //p' records >&3
   sed -n 's/^events //p' records >&4
   [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >>"$CARILLON_OUTPUT"
 }

@@ -184,10 +184,12 @@ describe handlers slow clients "handlers in TypeScript, JavaScript and Python on
   "every mistake in a function, instead of a third"
 step_handlers() { python_tests handlers; }
 
-describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running"
+describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running" \
+  "more shells, large results, memory limits and hidden processes"
 step_launchers() {
   is_root || { skip "the launcher tests need root"; return; }
   python_tests launchers
+  [ "$full" = no ] || python_tests launchers slow_commands
 }
 
 describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"

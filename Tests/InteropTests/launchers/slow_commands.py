@@ -118,7 +118,8 @@ class SSH(Commands, unittest.TestCase):
         attempt = ssh(f"sudo sh -c 'setsid SLEEP {DETACHED} &'", server)
         self.addCleanup(attempt.wake)
         self.assertFalse(attempt.run().expect().is_clean)
-        # systemd would give the next login another group, as the other server does.
-        attempt.stop(OPTION_port=test_commands.hidden.port).expect(69, error="not visible")
+        # systemd would give the next login another group, as another server does.
+        port = SSHServer(wrap=HIDEPID).port
+        attempt.stop(OPTION_port=port).expect(69, error="not visible")
         attempt.wake()
-        attempt.stop(OPTION_port=test_commands.hidden.port).expect()
+        attempt.stop(OPTION_port=port).expect()

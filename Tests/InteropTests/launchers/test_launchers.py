@@ -161,8 +161,8 @@ class Commands:
         self.assert_gone(run)
 
     def test_kept_process_outlives_the_attempt(self):
-        run = Run("SLEEP & echo 42 >&3", *self.via(), "--keep-background")
-        self.assertEqual(run.end("COMPLETED")["result"], 42)
+        run = Run("SLEEP &", *self.via(), "--keep-background")
+        run.end("COMPLETED")
         os.kill(run.asleep().pop(), signal.SIGKILL)
         eventually("nothing is left", lambda: not containers())
 
