@@ -13,7 +13,7 @@ from library_case import Case
 from nodes import eventually, free_port
 
 import carillon
-from carillon import _deliveries, api
+from carillon import _consumer, _deliveries, api
 
 NAMES = (f"reader{n}" for n in itertools.count())
 HEAD = """
@@ -131,6 +131,27 @@ class Runners(ConsumerCase):
             api.ConsumerService.DeleteConsumer, api.DeleteConsumerRequest(consumer=self.name)
         )
         self.assertRaises(carillon.NotFound, running.result, 30)
+
+    def test_an_event_that_comes_again_waits_for_its_running_handler(self):
+        seen, local = [], threading.local()
+
+        def handle(delivery):
+            seen.append((delivery.event.payload, dict(vars(local))))
+            local.used = True
+            if len(seen) == 1:
+                self.client.reject(delivery)
+                eventually("its return", lambda: checks.called)
+
+        call = _consumer._Call
+        checks = self.enterContext(
+            mock.patch.object(call, "settles", autospec=True, side_effect=call.settles)
+        )
+        self.fill(0)
+        self.start(handle, 2)
+        eventually("the first event", lambda: self.state().acknowledged == 1)
+        self.client.publish(self.name, 1)
+        eventually("the second event", lambda: self.state().acknowledged == 2)
+        self.assertEqual(seen, [(0, {}), (1, {})])
 
     def test_a_drain_hands_back_the_rest_and_finishes_the_current_event(self):
         self.fill(0, 1)

@@ -38,7 +38,7 @@ CONFIGURATIONS = [
 ]
 SHARER = """
 import asyncio, contextlib, contextvars, sys, carillon
-worker, loops, span = carillon.Worker(share_loop=sys.argv[1] == "True"), set(), contextvars.ContextVar("")
+worker, loops, span = carillon.Worker(share_loop=sys.argv[1] == "True", cancel_tasks=True), set(), contextvars.ContextVar("")
 
 @worker.around
 @contextlib.contextmanager

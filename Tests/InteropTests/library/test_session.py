@@ -133,6 +133,56 @@ class Protocol(unittest.TestCase):
         self.answer(self.sent("fail")[0], code=3)
         self.assertEqual(self.sent("fail")[0].fail.snooze.seconds, 7)
 
+    def test_a_waiting_completion_ends_before_its_handler_could_run_again(self):
+        for version, happen, expected in [
+            (11, lambda: None, []),
+            (0, lambda: None, [("QUEUE_FULL", True)]),
+            (11, lambda: self.session.stop(5, 0), [("QUEUE_FULL", True)]),
+            (
+                11,
+                lambda: self.receive(cancel={"token": 1, "reason": "timeout"}),
+                [("QUEUE_FULL", True)],
+            ),
+            (11, lambda: self.receive(cancel={"token": 1}), [("CANCELLED", False)]),
+        ]:
+            self.setUp()
+            self.receive(beat={"machine_version": version})
+            self.complete(self.grant(timeout={"seconds": 4}))
+            for now in 0, 3:
+                self.at(now)
+                self.answer(self.sent("complete")[0], code=8, reason="QUEUE_FULL")
+            happen()
+            self.at(5)
+            self.assertEqual(
+                [(one.fail.reason, one.fail.final) for one in self.sent("fail")], expected
+            )
+
+    def test_a_rejected_log_does_not_hold_up_a_completion_beyond_the_timeout(self):
+        attempt = self.grant(timeout={"seconds": 4})
+        attempt.write("line\n", 1)
+        self.complete(attempt)
+        self.answer(self.sent("log")[0], code=8)
+        self.at(4)
+        self.assertEqual(self.sent("complete")[0].complete.report.log_dropped_bytes, 5)
+
+    def test_a_rejected_failure_keeps_its_request_for_the_retry(self):
+        for name, value in (
+            ("final", True),
+            ("retry_after", {"seconds": 7}),
+            ("snooze", {"seconds": 7}),
+        ):
+            attempt = self.grant()
+            self.session.finished(attempt, attempt.failure("FAILED", "", **{name: value}), 0)
+            self.answer(self.sent("fail")[0], code=5, reason="NOT_FOUND")
+            self.assertEqual(self.sent("fail")[0].fail.WhichOneof("next"), name)
+
+    def test_an_abandoned_handler_can_keep_its_slot(self):
+        self.session = Session(api.Hello(capacity=2), self.started.append, lambda _: None, 0)
+        self.connect()
+        self.receive(cancel={"token": self.grant().token})
+        self.at(0)
+        self.assertEqual(self.sent("credit")[-1].credit.count, 1)
+
     def test_a_refused_chunk_leaves_no_gap(self):
         attempt = self.grant()
         attempt.write("first\n", 1)

@@ -137,6 +137,8 @@ class Values(unittest.TestCase):
             ({"priorty": 1}, "did you mean 'priority'"),
             ({"retry": {"dely": 1}}, "'retry.dely'"),
             ({"time_limit": 1}, "did you mean 'timeout'"),
+            ({"attempts": 1}, "did you mean 'retries', which does not count the first"),
+            ({"workers": 1}, "unknown option 'workers'$"),
             ({"retry": 3}, "retry must be a dict"),
             ({"timeout": "5m"}, "invalid timeout '5m'.*timedelta"),
             ({"timeout": float("inf")}, "invalid timeout inf"),

@@ -16,7 +16,7 @@ from carillon_handler import Child, Context, Event
 
 def run(context: Context):
     print("printed")
-    shared = set(dir(context)) - {"labels", "enqueue"}
+    shared = set(dir(context)) - {"labels", "enqueue", "mask"}
     members = {name: getattr(context, name) for name in shared if name[0] != "_"}
     members.update(Child=Child, Event=Event)
     shape = {k: str(inspect.signature(v)) if callable(v) else type(v).__name__ for k, v in members.items()}
@@ -82,7 +82,7 @@ class Handlers(Case):
             "exited with code 3": lambda c: sys.exit(3),
             "KeyboardInterrupt": lambda c: throw(KeyboardInterrupt()),
             "Unprintable": lambda c: throw(Unprintable()),
-            "a\ufffd?b": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
+            "a\ufffd\ufffdb": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
             "as JSON: Object of type set": lambda c: {1},
             "as JSON: Out of range": lambda c: float("nan"),
             "limit of 1 MiB": lambda c: "x" * (5 << 20),
@@ -205,6 +205,29 @@ class Handlers(Case):
         self.client.result(self.client.enqueue("first", labels={"a": "b"}), 30)
         [second] = self.client.executions(job="second")
         self.assertEqual(self.client.result(second.id, 30), ["busy", {"a": "b"}])
+
+    def test_a_completion_waits_for_a_full_queue(self):
+        runs = []
+        self.cluster.ctl("queue", "update", "narrow", "--depth-limit", "1")
+        blocker = self.begin("unserved", queue="narrow")
+        self.work({"filler": lambda c: runs.append(c.enqueue("unserved"))})
+        with self.assertLogs("carillon") as logs:
+            id = self.begin("filler", retry={"retries": 2})
+            eventually("the warning", lambda: "narrow" in str(logs.output))
+        self.assertIn("narrow", self.client.execution(id).report_error)
+        self.client.cancel(blocker)
+        self.assertEqual((self.ended(id).state, len(runs)), (api.Execution.COMPLETED, 1))
+
+    def test_a_snooze_does_not_bring_the_last_attempt_closer(self):
+        seen = []
+
+        def run(context):
+            seen.append(context.is_last_attempt)
+            return context.snooze(1) if context.attempt == 1 else throw(OSError())
+
+        self.work({"last": run})
+        self.ended(self.begin("last", retry={"retries": 1, "delay": 0.01}))
+        self.assertEqual(seen, [False, False, True])
 
     def test_a_hold(self):
         self.work({"spare": lambda context: context.hold(600, "job")})

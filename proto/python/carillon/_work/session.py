@@ -414,7 +414,7 @@ class Session:
             ):
                 attempt.retry_time = now + (error.retry_after or 0.2)
                 is_full = error.code == StatusCode.RESOURCE_EXHAUSTED
-                if is_full and change is attempt.end and attempt.rejection is None:
+                if is_full and change.complete.enqueues and attempt.rejection is None:
                     self._warn(
                         f"the report of execution {attempt.lease.execution} has to wait: {error}"
                     )

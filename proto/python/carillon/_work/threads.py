@@ -10,10 +10,14 @@ import threading
 from collections.abc import Callable
 
 from .._nodes import logger
+from . import thread_locals
 
 
 class Threads:
-    """With `reuses`, a thread is kept until its handler fails, which a broken connection would cause."""
+    """Keeps a thread only if its handler has succeeded and, unless `reuses` is set, left no state in it.
+
+    Replacing every thread would more than double the worker's CPU time for an empty job.
+    """
 
     def __init__(self, reuses: bool) -> None:
         self._reuses = reuses
@@ -36,8 +40,9 @@ class Threads:
         threading.Thread(target=self._serve, name="carillon_handle", daemon=True).start()
 
     def _serve(self) -> None:
+        has_state = bool if self._reuses else thread_locals.watch()
         while work := self._ready.get():
-            if not (contextvars.Context().run(work) and self._reuses):
+            if not contextvars.Context().run(work) or has_state():
                 # Starting a thread blocks, so a successor is started here, where no work waits for it.
                 with contextlib.suppress(RuntimeError):
                     self._spawn()
