@@ -52,8 +52,3 @@ class Traces(Case):
             for parent in f"00-{8:032}-{1:016}-01", "", "not\nvalid":
                 ids.append(self.client.enqueue("traced", traceparent=parent))
         self.assertEqual([self.client.result(id, 60) for id in ids], [7, 8, 0, 0])
-
-    def test_a_delivery_has_the_trace_of_its_publisher(self):
-        self.client.apply_consumer("traced", "traced")
-        self.client.publish("traced", traceparent=f"00-{8:032}-{1:016}-01")
-        self.assertIn(f"{8:032}", next(self.client.consume("traced")).traceparent)

@@ -11,7 +11,6 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from . import _deliveries as deliveries
-from . import _traces
 from ._calls import Caller, run
 from ._errors import Error
 from ._json import convert, declared_types
@@ -206,7 +205,6 @@ class ConsumerRunner(Service[Delivery]):
     ) -> Reject | None:
         event = delivery.event
         try:
-            _traces.adopt(delivery.traceparent)
             try:
                 if types:
                     event = replace(event, payload=convert(event.payload, types[0], "payload"))

@@ -112,10 +112,5 @@ def parsed(consumer: str, delivery: api.Delivery) -> Delivery:
         headers=dict(source.headers),
     )
     return Delivery(
-        consumer,
-        event,
-        delivery.token,
-        delivery.count,
-        time_of(delivery.deadline_time),
-        source.trace.traceparent,
+        consumer, event, delivery.token, delivery.count, time_of(delivery.deadline_time)
     )

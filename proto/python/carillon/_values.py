@@ -55,8 +55,6 @@ class Delivery(Generic[Payload]):
     count: int
     #: When the delivery times out unless it is extended.
     deadline: datetime = datetime.max.replace(tzinfo=timezone.utc)
-    #: The W3C trace context of the event, or "" if there is none.
-    traceparent: str = ""
 
 
 @dataclass(frozen=True)
