@@ -137,7 +137,7 @@ class Protocol(unittest.TestCase):
         for version, happen, expected in [
             (11, lambda: None, []),
             (0, lambda: None, [("QUEUE_FULL", True)]),
-            (11, lambda: self.session.stop(5, 0), [("QUEUE_FULL", True)]),
+            (11, lambda: self.session.stop(3.5, 0), [("QUEUE_FULL", True)]),
             (
                 11,
                 lambda: self.receive(cancel={"token": 1, "reason": "timeout"}),
@@ -152,7 +152,7 @@ class Protocol(unittest.TestCase):
                 self.at(now)
                 self.answer(self.sent("complete")[0], code=8, reason="QUEUE_FULL")
             happen()
-            self.at(5)
+            self.at(3.5)
             self.assertEqual(
                 [(one.fail.reason, one.fail.final) for one in self.sent("fail")], expected
             )

@@ -264,7 +264,9 @@ class Session:
             return False
         if change is attempt.end and self._machine_version >= _WAITING_REPORTS_VERSION:
             return True
-        return now < attempt.start + (seconds(attempt.lease.timeout) or math.inf)
+        # A failure that arrives after the timeout counts as a timeout, which is retried.
+        timeout = seconds(attempt.lease.timeout) or math.inf
+        return now < attempt.start + timeout - min(timeout / 5, 5)
 
     def _lease(self, lease: api.Lease, now: float) -> None:
         if lease.grant <= self._last_grant or lease.token in self.attempts:
