@@ -77,9 +77,10 @@ private struct Launched {
 
 extension SingleNode {
   fileprivate mutating func launching(
-    on host: String, _ trait: String = "stop-anywhere", _ change: (inout Hello) -> Void = { _ in }
+    on host: String, _ trait: String = "stop-anywhere", by principal: String = "ann",
+    _ change: (inout Hello) -> Void = { _ in }
   ) -> RecordID {
-    worker(on: host, ["pool": "a"]) {
+    worker(on: host, ["pool": "a"], by: principal) {
       $0.capabilities?.features += ["secrets", "launcher:ssh", "ssh/\(trait)"]
       $0.capabilities?.bootId = "boot"
       change(&$0)
@@ -168,11 +169,58 @@ extension SingleNode {
 
   @Test func aRestoredClusterStopsNothingBeforeItsRelease() throws {
     var run = try Launched()
+    run.node.term = Term(9)
+    run.node.machine.continueLog(at: RecoverTests.index, Term(9))
+    let restore = RecoverCommand(
+      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: run.node.clock,
+      note: "", holds: true)
+    run.node.propose(.recover, restore.encoded())
     try run.lose()
-    run.node.machine.heldSince = run.node.clock
     run.expectNoTakeover(by: run.other)
     run.node.send(.release, ReleaseRequest(rerunRunning: true))
+    #expect(run.orders(run.other).map(\.lease?.launch?.launchId) == [run.grant.launchID?.value])
+    run.confirm(run.other)
+    #expect(!run.isRunning)
+  }
+
+  @Test func aNewLeaderContinuesTheTakeover() throws {
+    var run = try Launched()
+    try run.lose()
+    run.node.term = Term(2)
+    try run.lose(overdue: .zero)
     #expect(run.orders(run.other).count == 1)
+    run.confirm(run.other)
+    #expect(!run.isRunning)
+  }
+
+  @Test(arguments: ["default", "other"])
+  func aTakeoverNeedsTheRoleForTheJob(queue: String) throws {
+    var run = try Launched()
+    run.node.disconnect(run.other)
+    let session = run.node.launching(on: "third", by: "team")
+    run.node.send(
+      .enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+    run.node.grant("team", .worker, Binding(queues: [queue]))
+    try run.lose()
+    let lease = LeaseID(execution: run.grant.execution, token: run.grant.token)
+    #expect(run.orders(session).isEmpty == (queue == "other"))
+    #expect((run.node.machine.orphan(lease, for: session) == nil) == (queue == "other"))
+  }
+
+  @Test(arguments: ["DISCONNECTED", "OUTCOME_UNKNOWN"])
+  func aLostConnectionIsRepeatedOnlyAsARetry(reason: String) throws {
+    let cases: [(RetryPolicy, repeats: Bool)] = [
+      (RetryPolicy(retries: 0), false), (RetryPolicy(retries: 1), true),
+      (RetryPolicy(retries: 1, onLost: .fail), false),
+      (RetryPolicy(retries: 1, finalExitCodes: [255]), false),
+    ]
+    for (retry, repeats) in cases {
+      var run = try Launched { $0.retry = retry }
+      run.confirm(run.grant.session, reason: reason)
+      let state = run.node.finished(run.grant.execution)?.state
+      #expect(!run.isRunning && state == (repeats ? nil : .failed))
+    }
   }
 
   @Test(arguments: [0, 90] as [Int64])

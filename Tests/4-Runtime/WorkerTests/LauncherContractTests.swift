@@ -7,10 +7,15 @@ import Units
 
 @Suite struct LauncherContractTests {
   private func failure(
-    _ outcome: String, code: Int32, _ end: HandlerEndReason = .exited, isLaunched: Bool = true
+    _ outcome: String, code: Int32, _ end: HandlerEndReason = .exited, isLaunched: Bool = true,
+    launchID: String = "abc"
   ) throws -> EndReport.Failure? {
     var worker = SimulatedWorker.connected()
-    worker.lease(5) { ($0.isLaunched, $0.successExitCodes) = (isLaunched, [255]) }
+    let lease = Lease(launch: Launch(launcher: "ssh", launchId: launchID))
+    worker.lease(5) {
+      ($0.isLaunched, $0.successExitCodes) = (isLaunched, [255])
+      $0.repeatsLostLaunch = Grant(lease).repeatsLostLaunch
+    }
     worker.write(5, .events, #"{"outcome": "\#(outcome)", "message": "why"}"# + "\n")
     let attempt = try #require(worker.state.attempts.first)
     return attempt.failure(HandlerExit(attempt: 5, reason: end, exitCode: code, signal: 0))
@@ -27,6 +32,11 @@ import Units
     }
     #expect(try failure("disconnected", code: 255) == nil)
     #expect(try failure("disconnected", code: 1, .timedOut)?.outcome == .timeout)
+  }
+
+  @Test func anOlderClusterSeesALostConnectionAsAFailure() throws {
+    let found = try failure("disconnected", code: 7, launchID: "")
+    #expect(found?.outcome == .failed && found?.exitCode == 7)
   }
 
   @Test func anInvalidOutcomeFailsTheAttempt() throws {

@@ -162,6 +162,7 @@ extension Grant {
     failsAtLogLimit = lease.logs?.overflow == .fail
     isCommand = lease.launch?.command.isEmpty == false
     isLaunched = lease.launch?.launcher.isEmpty == false
+    repeatsLostLaunch = isLaunched && lease.launchID == nil
     keepsBackground = lease.launch?.keepBackground ?? false
     successExitCodes = lease.launch?.successExitCodes ?? []
     let limits = lease.resources ?? ResourceLimits()

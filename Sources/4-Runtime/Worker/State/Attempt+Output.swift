@@ -97,8 +97,12 @@ extension WorkerState.Attempt {
       // A job that reboots its host lists the exit code of a lost connection as a success.
       let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
       if let own = handlerReport.outcome, own != .disconnected || !isListed {
-        failure.exitCode = nil
-        let (outcome, reason, error) = own.meaning
+        var (outcome, reason, error) = own.meaning
+        if outcome == .lost, grant.repeatsLostLaunch {
+          outcome = .failed
+        } else {
+          failure.exitCode = nil
+        }
         return fail(outcome, withProblem(lastLine ?? error), reason)
       }
       if ended.signal != 0 {

@@ -24,6 +24,8 @@ struct Grant: Hashable, Sendable {
   var failsAtLogLimit = false
   var isCommand = false
   var isLaunched = false
+  /// Whether the lease predates machine version 11, so that LOST would repeat a command without retries.
+  var repeatsLostLaunch = false
   var keepsBackground = false
   /// The exit codes that count as success, in addition to 0.
   var successExitCodes: [Int32] = []

@@ -34,8 +34,7 @@ struct LaunchRecord: Hashable, Sendable {
 
   static func read(from record: inout RecordReader) -> LaunchRecord {
     LaunchRecord(
-      id: record.text(), launcher: record.text(),
-      options: (0..<record.items()).map { _ in Label(record.text(), record.text()) },
+      id: record.text(), launcher: record.text(), options: record.labels(),
       traits: record.texts(), isOrphan: record.flag())
   }
 }

@@ -121,7 +121,7 @@ extension StateMachine {
     }
     if failIfRejected(slot, attempt, &output) { return result(of: report.execution) }
     // Workers of release 0.4.0 omit `final` after a rejection, and for a result above their own limit.
-    let isFinal =
+    var isFinal =
       report.isFinal || executions[slot].rejection?.kind == .finalFailure
       || version.follows(.rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
     switch report.outcome {
@@ -132,14 +132,22 @@ extension StateMachine {
       output.insert(Keys.attempt(report.execution, attempt.number), attempt.encoded())
       let pause = max(ReportRules.minSnooze, report.retryAfter ?? .zero)
       returnToQueue(slot, notBefore: time + pause, &output)
-    case .memory, .lost:
-      // A supervisor takes all attempts with it, but the worker reports them one by one.
-      let isShared = report.outcome == .lost && report.details.reason == "SUPERVISOR"
-      endLost(slot, attempt, waits: true, isShared: isShared, &output)
+    case .lost
+    where executions[slot].launch != nil
+      && ["DISCONNECTED", "OUTCOME_UNKNOWN"].contains(report.details.reason):
+      // The command itself may have cut the connection, as `reboot` does, so a repeat is never free.
+      if failIfNotRepeatable(slot, attempt, &output) { break }
+      // Release 0.4.0 reported this outcome of `ssh` as the exit code 255.
+      isFinal = isFinal || rules(of: slot).policy.finalExitCodes.contains(255)
+      fallthrough
     case .none, .completed, .failed, .timeout, .cancelled, .snoozed:
       endAttempt(
         slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal,
         reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
+    case .memory, .lost:
+      // A supervisor takes all attempts with it, but the worker reports them one by one.
+      let isShared = report.outcome == .lost && report.details.reason == "SUPERVISOR"
+      endLost(slot, attempt, waits: true, isShared: isShared, &output)
     }
     return result(of: report.execution)
   }
