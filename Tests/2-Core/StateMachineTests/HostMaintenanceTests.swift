@@ -126,6 +126,30 @@ extension SingleNode {
     #expect(node.hostA.drained != cleansUp)
   }
 
+  @Test(arguments: [true, false])
+  mutating func maintenanceKeepsItsDurationWhenTheClockIsSetBack(beganAhead: Bool) throws {
+    node.join("a")
+    if !beganAhead { node.drainA(for: .hours(48)) }
+    node.tick(after: .hours(25))
+    if beganAhead { node.drainA(for: .hours(47)) }
+    try node.rewind(by: .hours(24))
+    node.tick(after: .hours(46))
+    #expect(node.hostA.drained)
+    node.tick(after: .hours(2))
+    #expect(node.hostA.maintenance == nil)
+  }
+
+  @Test mutating func previewFindsWaitingExecutionsAndLaterWaves() throws {
+    for host in ["a", "b"] { node.join(host) }
+    _ = (node.job("any"), node.job("own") { $0.placement = Placement(required: "host = b") })
+    _ = node.job("fleet") { $0.target = Target(mode: .all, wave: 1) }
+    _ = (node.enqueue("any"), node.enqueue("fleet"), node.enqueue("own") { $0.delay = .hours(1) })
+    try node.settleFlows()
+    let runs = node.machine.waitingRuns(needing: "b", at: node.clock, for: nil)
+    #expect(runs.map(\.job).sorted() == ["fleet", "own"])
+    #expect(runs.filter { $0.dueTime != node.clock }.map(\.job) == ["own"])
+  }
+
   @Test mutating func fleetRunTakesTheHostLast() throws {
     for host in ["a", "b"] { node.join(host) }
     _ = node.job("j") { $0.target = Target(mode: .all, wave: 1) }

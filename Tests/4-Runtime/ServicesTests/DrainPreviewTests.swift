@@ -7,6 +7,14 @@ import Units
 @Suite struct DrainPreviewTests {
   private func at(_ minute: Int64) -> Instant { Instant(seconds: 60 * minute) }
 
+  @Test func waitingExecutionsCountLikeScheduledRuns() {
+    let runs = [10, 30].map { ForecastResponse.Item(dueTime: at($0), outlook: .expected) }
+    let found = DrainPreview.response(
+      Host(), ForecastResponse(items: [runs[0]]), .minutes(45), in: at(0)...at(1_000),
+      waiting: [runs[1]])
+    #expect(found.runs == runs && found.quietTime == at(31))
+  }
+
   /// Each run takes ten minutes, and the maintenance takes 45.
   @Test func quietPeriodIsTheFirstGapThatIsKnownToBeLongEnough() {
     let cases: [(busy: Int64, runs: [Int64], isCut: Bool, count: UInt32, quiet: Int64?)] = [

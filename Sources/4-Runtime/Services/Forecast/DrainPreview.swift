@@ -16,17 +16,21 @@ enum DrainPreview {
       call, context, ForecastRequest(range: TimeRange(endTime: end), pageSize: 1_000),
       needing: request.host
     ) { host, forecast in
-      response((try? Host(decoding: host[...])) ?? Host(), forecast, duration, in: now...end)
-        .encoded()
+      let waiting = context.node.readMachine {
+        $0.waitingRuns(needing: request.host, at: now, for: call.requester.principal.name)
+      }
+      let host = (try? Host(decoding: host[...])) ?? Host()
+      return response(host, forecast, duration, in: now...end, waiting: waiting ?? []).encoded()
     }
   }
 
   static func response(
     _ host: Host, _ forecast: ForecastResponse, _ duration: TimeSpan,
-    in search: ClosedRange<Instant>
+    in search: ClosedRange<Instant>, waiting: [ForecastResponse.Item] = []
   ) -> PreviewDrainResponse {
     let now = search.lowerBound
-    let runs = forecast.items.filter { $0.outlook == .expected && !$0.skipped }
+    let runs = (waiting + forecast.items).filter { $0.outlook == .expected && !$0.skipped }
+      .sorted { ($0.dueTime ?? now) < ($1.dueTime ?? now) }
     let end =
       forecast.nextPageToken.isEmpty ? search.upperBound : forecast.items.last?.dueTime ?? now
     var quiet = host.work.compactMap(\.usualEndTime).reduce(now, max)

@@ -69,7 +69,8 @@ enum HostText {
   {
     let (work, length) = (preview.host?.work ?? [], TimeText.duration(duration))
     var lines = ["in progress: \(work.count)"] + work.map { "  " + line($0, now: now) }
-    lines.append("scheduled runs that need this host within \(length): \(preview.runCount)")
+    lines.append(
+      "scheduled or waiting runs that need this host within \(length): \(preview.runCount)")
     if !preview.runs.isEmpty {
       lines += ScheduleForecast.table(preview.runs, wide: false, now: now).lines.map { "  " + $0 }
     }

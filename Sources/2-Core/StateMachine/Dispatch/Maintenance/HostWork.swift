@@ -1,5 +1,5 @@
-import Messages
-import Units
+public import Messages
+public import Units
 
 /// Finds the work in progress that a host's drain waits for.
 extension StateMachine {
@@ -67,6 +67,40 @@ extension StateMachine {
           usualEndTime: usual.map { (began ?? start) + $0 },
           obstacle: obstacle(toEnding: live.id) ?? "")
       }
+  }
+
+  /// Returns the waiting executions that a drain would hold back, as runs without a schedule. It
+  /// examines the oldest 100 executions of each job, and 2,000 in all.
+  public func waitingRuns(needing host: String, at now: Instant, for principal: String?)
+    -> [ForecastResponse.Item]
+  {
+    let (own, finishing) = (workers(onHost: host), Set(unfinishedRuns(on: host)))
+    func needsHost(_ slot: Int32) -> Bool {
+      let live = executions[slot]
+      guard live.phase == .waiting, !isHostTest(slot), !finishing.contains(enclosingRun(live.id))
+      else { return false }
+      guard let flow = flows[live.id], flow.source.kind != .children else {
+        return depends(HostDemand(kind: Admission.kind(of: slot, in: self), hosts: 1), on: own)
+      }
+      return hasBegunFlow(live.id)
+        ? flow.members.contains { $0.kind == .hosts && $0.status == .planned && $0.name == host }
+        : demands(of: live.version, in: live.queue, live.placement).contains {
+          depends($0, on: own)
+        }
+    }
+    var slots: [Int32] = []
+    let visible = visibility(for: principal)
+    for job in jobs.order where slots.count < 2_000 {
+      guard let first = executions.first(ofJob: job), visible.shows(job: jobs[job: job].id)
+      else { continue }
+      slots += sequence(first: first, next: executions.next(after:)).prefix(100)
+    }
+    return slots.filter(needsHost).map { executions[$0] }.map {
+      ForecastResponse.Item(
+        job: jobs[job: $0.job].name, dueTime: max($0.notBefore, now),
+        usualDuration: jobs[job: $0.job].counts.statistics.usualDuration,
+        note: "execution \($0.id.text) is waiting", outlook: .expected)
+    }
   }
 
   private func obstacle(toEnding id: RecordID) -> String? {

@@ -67,7 +67,11 @@ enum HostMaintenancePages {
     }
     for run in found.runs {
       let end = HTML.time(run.usualDuration.map { run.due + $0 })
-      table.add("\(run.schedule) \(run.due.stamp)", [run.link, .time(run.due), end, "Scheduled"])
+      if run.schedule.isEmpty {
+        table.add(run.note, [.link(run.job, .job(run.job)), .time(run.due), end, .text(run.note)])
+      } else {
+        table.add("\(run.schedule) \(run.due.stamp)", [run.link, .time(run.due), end, "Scheduled"])
+      }
     }
     let quiet: HTML =
       found.quietTime.map {
@@ -76,7 +80,7 @@ enum HostMaintenancePages {
       } ?? "Every such period before \(HTML.time(found.searchEndTime)) disturbs a run."
     return """
       <p>A maintenance of \(HTML.duration(duration ?? .hours(1))) from now affects \
-      \(found.runCount.of("scheduled run")) that no other host can serve. \(quiet)</p>\
+      \(found.runCount.of("run")) that no other host can serve. \(quiet)</p>\
       \(if: !table.isEmpty, table.html)
       """
   }
