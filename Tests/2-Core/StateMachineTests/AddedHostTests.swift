@@ -15,7 +15,7 @@ import Units
   init() throws {
     let value = SealedValue(key: KeyID(1), box: Bytes(repeating: 1, count: 40)).encoded()
     node.send(
-      .createSecret, CreateSecretRequest(secret: Secret(name: "key", value: value, noJobs: true)))
+      .createSecret, CreateSecretRequest(secret: Secret(name: "key", value: value)))
     gate = server("gate")
     for name in ["web1", "web2"] {
       add(name)
@@ -118,6 +118,69 @@ import Units
     try run { $0.secrets = [SecretReference(name: "key")] }
     let grant = try node.startPart()
     #expect(secrets(of: grant, by: gate) == nil)
+  }
+
+  @Test(arguments: ["unused", "dry run", "used by a job", "shared on purpose"])
+  mutating func keyIsTakenFromJobsUnlessThatWouldBreakOne(situation: String) throws {
+    if situation != "shared on purpose" { for name in ["web1", "web2"] { node.forget(name) } }
+    node.send(
+      .updateSecret, UpdateSecretRequest(secret: Secret(name: "key"), updateMask: ["no_jobs"]))
+    if situation == "used by a job" { try run { $0.secrets = [SecretReference(name: "key")] } }
+    let added = add("web3") { $0.validateOnly = situation == "dry run" }
+    #expect(added.message(AddHostResponse.self)?.warnings.count == 1)
+    let refusal = try node.reloaded().refusal(ofSecret: "key", module: "", isJob: true)
+    #expect((refusal != nil) == (situation == "unused"))
+  }
+
+  @Test mutating func fleetRunFailsOnAHostThatCannotRunTheJob() throws {
+    add("web1") { $0.connection?.options = [Label("user", "other")] }
+    node.complete(try node.startPart())
+    let id = try run(on: "role = web") { ($0.user, $0.target) = ("deploy", Target(mode: .all)) }
+    let grant = try node.startPart()
+    #expect(place(grant) == "web2")
+    node.complete(grant)
+    node.tick(after: .seconds(6))
+    try node.settleFlows()
+    let ended = node.query(.getExecution, GetExecutionRequest(execution: id.text)).message(
+      Execution.self)
+    #expect(ended?.state == .failed && ended?.failedPart?.endReason == "HOST_UNSUITABLE")
+  }
+
+  @Test mutating func jointLogNamesTheHostsInsteadOfTheirWorker() throws {
+    let id = try run(on: "role = web") { $0.target = Target(mode: .all) }
+    try node.settleFlows()
+    for grant in node.startAll() {
+      let data = LogLines(lines: [LogLine(stream: .stdout, text: place(grant))]).encoded()
+      var chunk = LogChunk(execution: grant.execution.text, data: data, token: grant.token.rawValue)
+      chunk.uncompressedBytes = UInt32(data.count)
+      node.send(.appendLogs, AppendLogsRequest(chunk: chunk), session: gate)
+    }
+    let page = node.query(
+      .listLogs, ListLogsRequest(execution: id.text, pageSize: 100, parts: true))
+    let lines = page.message(ListLogsResponse.self)?.lines.map { "\($0.source):\($0.text)" }
+    #expect(lines?.sorted() == ["web1:web1", "web2:web2"])
+  }
+
+  @Test mutating func scheduledRunOnAnAddedHostHasARunKey() throws {
+    _ = node.job("a") {
+      ($0.handler, $0.command, $0.placement) = ("", "id", Placement(required: "host = web1"))
+      $0.schedule = "* * * * *"
+    }
+    node.fireSchedule()
+    let grant = try node.startPart()
+    #expect(try node.flowLease(grant).launch?.idempotencyKey.count == 32)
+  }
+
+  @Test(arguments: ["team", "ann"])
+  mutating func onlyAnUnrestrictedWorkerReplacesAConnection(principal: String) {
+    node.send(
+      .enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+    node.grant("team", .worker, Binding(queues: ["own"]))
+    let session = node.worker(on: "web1", by: principal) {
+      $0.queues = ["own"]
+      $0.capabilities?.bootId = "boot"
+    }
+    #expect(session != .none && (host("web1").connection == nil) == (principal == "ann"))
   }
 
   @Test(arguments: [

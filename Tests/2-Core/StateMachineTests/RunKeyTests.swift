@@ -8,8 +8,11 @@ import Units
 @Suite struct RunKeyTests {
   private static let features = ["commands", "launch", "launcher:http", "outputs"]
 
-  private func scheduled(_ define: (inout SingleNode) -> Void = Self.request) -> SingleNode {
-    var node = SingleNode()
+  private func scheduled(
+    version: UInt32 = StateMachine.newestVersion,
+    _ define: (inout SingleNode) -> Void = Self.request
+  ) -> SingleNode {
+    var node = SingleNode(version: version)
     for host in ["h1", "h2"] { node.worker(on: host) { $0.capabilities?.features = Self.features } }
     define(&node)
     let schedule = Schedule(name: "s", job: "a", timing: .cron("* * * * *"))
@@ -85,6 +88,29 @@ import Units
     node.send(
       .triggerSchedule, TriggerScheduleRequest(schedule: node.machine.allSchedules[0].id.text))
     #expect(try keys(&node) == ["call": [""]])
+  }
+
+  @Test func backfillDoesNotReuseTheKeyOfItsScheduledTime() throws {
+    var node = scheduled()
+    let (schedule, past) = (node.machine.allSchedules[0], node.clock - .hours(1))
+    var spec = OperationSpec(.backfill)
+    (spec.backfill.schedule, spec.backfill.overlap) = (schedule.id, .bufferAll)
+    (spec.backfill.start, spec.backfill.end) = (past, past + .minutes(2))
+    node.propose(.startBackfill, StartOperationCommand(spec, Tally(complete: 2)).encoded())
+    let id = try #require(node.machine.operations.running.first)
+    var step = OperationStepCommand(for: try #require(node.machine.operations[id]))
+    (step.dueTimes, step.scheduleVersion) = ([past], schedule.number)
+    node.propose(.operationStep, step.encoded())
+    #expect(try keys(&node) == ["call": [""]])
+  }
+
+  @Test func runFromBeforeTheUpgradeKeepsTheWorkersKey() throws {
+    var node = scheduled(version: 10)
+    fire(&node)
+    node.propose(.raiseVersion, RaiseVersionCommand(11).encoded())
+    #expect(try keys(&node) == ["call": [""]])
+    node.fireSchedule()
+    #expect(try keys(&node)["call"]?.first?.count == 32)
   }
 
   @Test func runHasNoKeyThatAnOldWorkerWouldIgnore() throws {

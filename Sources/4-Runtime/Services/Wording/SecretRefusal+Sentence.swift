@@ -16,7 +16,8 @@ extension SecretRefusal {
       secret '\(name)' is not available to module '\(module)': an admin can change which modules may \
       use the secret with 'clusterctl secret update'
       """
-    case .noJobs: "secret '\(name)' is reserved for hooks and notifications, so jobs cannot use it"
+    case .noJobs:
+      "secret '\(name)' is reserved for hooks, notifications and hosts, so jobs cannot use it"
     case .sharedWorker:
       """
       secret '\(name)' is admin-only, but this worker may also run the jobs of operators: run the job on \

@@ -320,7 +320,11 @@ extension StateMachine {
     }
     let decision = deduplicate(&new)
     guard decision.creates else { return .overlap }
-    if waiting.standsFor > 0, jobs[version: jobs[job: job].current].definition.policy.needsRunKey {
+    if waiting.standsFor > 0,
+      jobs[version: jobs[job: job].current].definition.policy.needsRunKey
+        || !hosts.added.all.isEmpty
+          && jobs[version: jobs[job: job].current].requirements?.isCommand == true
+    {
       new.options.runKey = runKey(ofSchedule: index, due: waiting.due)
     }
     let id = carryOut(decision, for: new, &output)

@@ -29,9 +29,6 @@ extension StateMachine {
     for issuer in access.trustedIssuers where issuer.clientSecretName == name {
       users.append(("issuer \(issuer.name)", false))
     }
-    for host in hosts.added.all where host.connection.secret == name {
-      users.append(("host \(host.name)", false))
-    }
     for module in modules.modules {
       for route in module.routes where route.secret == name {
         let refusal = refusal(ofSecret: name, module: module.name, isJob: false)
@@ -39,19 +36,27 @@ extension StateMachine {
       }
     }
     for slot in jobs.order where users.count < StateMachine.maxUsersOfSecret {
-      // Earlier versions, and those of a deleted job, count for as long as runs use them.
-      let current = jobs[job: slot].isHidden ? nil : jobs[job: slot].current
-      let using = jobs[job: slot].versions.filter { version in
-        (version == current || jobs[version: version].live > 0)
-          && jobs[version: version].definition.policy.secrets.contains { $0.name == name }
-      }
-      guard let version = using.first(where: { $0 == current }) ?? using.first else { continue }
-      let user = version == current ? "job" : "unfinished runs of job"
+      guard let version = jobVersion(of: slot, usingSecret: name) else { continue }
+      let isCurrent = !jobs[job: slot].isHidden && version == jobs[job: slot].current
+      let user = isCurrent ? "job" : "unfinished runs of job"
       let refusal = refusal(
         ofSecret: name, module: jobs[version: version].definition.module, isJob: true)
       users.append(("\(user) \(jobs[job: slot].name)", refusal != nil))
     }
+    users += hosts.added.all.filter { $0.connection.secret == name }.map {
+      ("host \($0.name)", false)
+    }
     return Array(users.prefix(StateMachine.maxUsersOfSecret))
+  }
+
+  /// Earlier versions, and those of a deleted job, count for as long as runs use them.
+  func jobVersion(of slot: Int32, usingSecret name: String) -> Int32? {
+    let current = jobs[job: slot].isHidden ? nil : jobs[job: slot].current
+    let using = jobs[job: slot].versions.filter { version in
+      (version == current || jobs[version: version].live > 0)
+        && jobs[version: version].definition.policy.secrets.contains { $0.name == name }
+    }
+    return using.first { $0 == current } ?? using.first
   }
 
   func getSecret(_ request: GetSecretRequest) -> QueryStep {

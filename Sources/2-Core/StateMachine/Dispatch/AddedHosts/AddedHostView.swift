@@ -59,11 +59,16 @@ extension Rendering {
     }
   }
 
-  static func warnings(aboutAdding host: AddedHost, in machine: StateMachine) -> [String] {
+  static func warnings(
+    aboutAdding host: AddedHost, reserving key: String?, in machine: StateMachine
+  ) -> [String] {
     var warnings: [String] = []
-    if let key = machine.secrets[host.connection.secret], !key.definition.noJobs {
+    if let key {
+      warnings.append("secret '\(key)' becomes a host's key, which jobs cannot read (--no-jobs)")
+    } else if let key = machine.secrets[host.connection.secret], !key.definition.noJobs {
       warnings.append(
-        "a job that names secret '\(key.name)' can read the key: set it with --no-jobs")
+        "jobs can read the key: once none needs it, run 'clusterctl secret update \(key.name) --no-jobs'"
+      )
     }
     if !machine.sessions(onHost: host.name).isEmpty {
       warnings.append("host '\(host.name)' also has a worker, which counts as the same machine")

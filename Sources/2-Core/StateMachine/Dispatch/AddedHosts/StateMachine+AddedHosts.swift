@@ -30,13 +30,33 @@ extension StateMachine {
     } else if old == nil, hosts.added.all.count >= AddedHostTable.maxHosts {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }
-    if !request.validateOnly { startTest(of: &host, principal: command.principal, &output) }
+    let key = secretToReserve(for: host)
+    if !request.validateOnly {
+      if let key {
+        _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
+      }
+      startTest(of: &host, principal: command.principal, &output)
+    }
     return answer(output) {
       AddHostResponse(
         testExecution: request.validateOnly ? "" : host.status.test.text,
-        warnings: Rendering.warnings(aboutAdding: host, in: self)
+        warnings: Rendering.warnings(aboutAdding: host, reserving: key, in: self)
       ).encoded()
     }
+  }
+
+  /// Returns the host's secret if jobs must lose their access to it. They keep it if one of them relies
+  /// on it, or if the secret is already a key, in which case an admin has chosen to share it.
+  private func secretToReserve(for host: AddedHost) -> String? {
+    guard let key = secrets[host.connection.secret], !key.definition.noJobs,
+      !hosts.added.all.contains(where: { $0.connection.secret == key.name })
+    else { return nil }
+    let isUsed = jobs.order.contains { job in
+      jobVersion(of: job, usingSecret: key.name).map {
+        refusal(ofSecret: key.name, module: jobs[version: $0].definition.module, isJob: true) == nil
+      } ?? false
+    }
+    return isUsed ? nil : key.name
   }
 
   private func check(_ request: AddHostRequest) throws(Refusal) {

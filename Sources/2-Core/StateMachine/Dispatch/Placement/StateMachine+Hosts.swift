@@ -30,6 +30,11 @@ extension StateMachine {
   func listing(with session: SessionState) -> HostRecord.Listing? {
     var listing = hosts[session.hostLabel]?.listing
     guard version.follows(.listedHosts), session.keepsHostListed else { return listing }
+    // A listing replaces the host's connection, which one team's worker must not take from the others.
+    guard
+      hosts.added[session.hostLabel] == nil || listing != nil
+        || access.rights(of: session.principal).hasEverywhere(.worker)
+    else { return nil }
     // A session that is still being opened has no opening time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)

@@ -91,6 +91,7 @@ enum FlowReason {
   static let noHosts = "NO_HOSTS"
   static let tooLarge = "FLOW_TOO_LARGE"
   static let hostAway = "HOST_AWAY"
+  static let hostUnsuitable = "HOST_UNSUITABLE"
   /// A member's job did not exist when the run was fixed, or has been deleted with its module.
   static let jobUnavailable = "JOB_UNAVAILABLE"
   static let stepNotPermitted = "STEP_NOT_PERMITTED"

@@ -46,6 +46,9 @@ extension Rendering {
       item, or the size limit of a flow
       """
     case FlowReason.hostAway: "the host stayed offline"
+    case FlowReason.hostUnsuitable:
+      "the SSH host cannot run this job: check the job's user and module, and that it is a command "
+        + "without a launcher, sandbox, workspace or strict limits"
     case FlowReason.noHosts, FlowReason.tooLarge:
       error(of: FlowEnd(Flow(source: .init())), reason: part.endReason)
     case "REFUSED": "its approval was rejected"

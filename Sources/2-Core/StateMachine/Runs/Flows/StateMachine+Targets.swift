@@ -108,7 +108,21 @@ extension StateMachine {
     for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
       add(session, isAway: true)
     }
+    for host in addedHosts(selectedBy: kind)
+    where target.mode == .all && isUnsuitable(host.name, kind, version: search.version) {
+      hosts[Bytes(host.name.utf8)] = TargetHost(name: Bytes(host.name.utf8))
+    }
     return hosts
+  }
+
+  /// Whether an added host cannot do the work, even when it is reachable. A run on all hosts fails there,
+  /// because it would otherwise report success for a host that it has left out.
+  private func isUnsuitable(_ host: String, _ kind: ReadyIndex.KindName, version: Int32) -> Bool {
+    guard connectedHost(host) != nil else { return false }
+    let own = sessions(onHost: host).map { sessions[$0] } + flows.departed[host]
+    return !(own + addedHosts(for: kind, named: host).map(\.identity)).contains {
+      isEligible($0, kind, version: version)
+    }
   }
 
   /// Returns the known hosts from which a suitable worker has left. An unlisted host counts only if
@@ -217,7 +231,12 @@ extension StateMachine {
       let limit = target.waitForHost == nil ? nil : target.hostWait
       let wait = isCleanup ? cleanupWait(for: host, limit: limit) : target.hostWait
       let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
-      if hasWaited(isHeld ? nil : wait, slot, isAway: isAway, &budget, &output) {
+      if isAway, member.kind == .hosts,
+        isUnsuitable(host, Admission.kind(of: slot, in: self), version: executions[slot].version)
+      {
+        budget -= 1
+        finish(slot, .expired, reason: FlowReason.hostUnsuitable, &output)
+      } else if hasWaited(isHeld ? nil : wait, slot, isAway: isAway, &budget, &output) {
         finish(slot, .expired, reason: FlowReason.hostAway, &output)
       }
     }

@@ -32,7 +32,7 @@ enum SecretOptions: FlagTable {
     FlagRow(
       "no_jobs", "jobs",
       """
-      Whether jobs may use the secret. With --no-jobs, only hooks and notifications may \
+      Whether jobs may use the secret. With --no-jobs, only hooks, notifications and hosts may \
       (default: yes).
       """
     ) {
