@@ -23,15 +23,19 @@ mark_stopped() {
     find "$place/" -maxdepth 1 -name 'carillon-*.stopped' -mtime +6 -exec rmdir {} + || true
     mkdir -p "$place/carillon-$id.stopped" || true
   done 2>/dev/null
-  is_stopped || { echo "cannot write to /dev/shm or /var/tmp" >&2; return 1; }
+  has_stop_mark -d || { echo "cannot write to /dev/shm or /var/tmp" >&2; return 1; }
 }
 
-is_stopped() {
+# has_stop_mark TEST
+has_stop_mark() {
   for place in /dev/shm /var/tmp "${base:-/dev/shm}"; do
-    [ ! -d "$place/carillon-$id.stopped" ] || return 0
+    ! test "$1" "$place/carillon-$id.stopped" || [ -L "$place/carillon-$id.stopped" ] || return 0
   done
   return 1
 }
+
+# Anybody's mark prevents the start, but another user must not change how a running command ends.
+is_stopped() { has_stop_mark -O; }
 
 pause() { sleep 0.2 || sleep 1; }
 

@@ -105,12 +105,12 @@ within() (
 
 discard() { while read -r _; do :; done; }
 
-# has_writer PIPE: whether any process, visible or not, still has one of the command's named pipes open.
+# has_writer PIPE SECONDS: whether any process, visible or not, keeps one of the command's named pipes open.
 has_writer() (
   [ -p "$folder/$1" ] || exit
   # shellcheck disable=SC2094  # Without a writer, opening the pipe would block.
   exec 5<>"$folder/$1" 3<"$folder/$1" 5>&-
-  ! within 1 discard
+  ! within "$2" discard
 )
 
 hides_processes() { [ ! -r /proc/1/stat ]; }
@@ -144,5 +144,5 @@ find_left() {
   for _ in 1 2; do
     left=$(processes) && [ -z "$left" ] || return 0
   done
-  has_hidden_member || has_writer witness
+  has_hidden_member || has_writer witness 1
 }

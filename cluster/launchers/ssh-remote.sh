@@ -30,10 +30,10 @@ end_all() {
 stop() {
   check_host && mark_stopped || return
   # shellcheck disable=SC3067  # Every shell on Linux has -O.
-  if [ -e "$folder" ] && [ ! -O "$folder" ]; then
+  if [ ! -O "$folder" ] && [ -e "$folder" ]; then
     echo "$folder belongs to another user" >&2
     return 1
-  elif ! end_all || has_writer stdout || has_writer stderr; then
+  elif ! end_all || has_writer stdout 3 || has_writer stderr 3; then
     echo "$(id -un) cannot kill these processes: $(name_left); end them on the host, and use the option" \
       "'become' instead of sudo or su" >&2
     return 1
@@ -70,7 +70,7 @@ relay() {
 start_command() (
   exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 8>&-
   # `stop` sees the open pipes from now on.
-  ! is_stopped || exit
+  ! has_stop_mark -d || exit
   exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
     sh "$folder" "$boot" "$(stat_field $$ 6) $audit"
 )
@@ -78,7 +78,7 @@ start_command() (
 # prepare SCRIPT
 prepare() {
   check_host || return
-  ! is_stopped || { echo "the attempt has already been stopped" >&2; return 1; }
+  ! has_stop_mark -d || { echo "the attempt has already been stopped" >&2; return 1; }
   mkdir -m 700 "$folder" || return
   printf '%s\n' "$1" >"$folder/start" && mkfifo "$folder/stdout" "$folder/stderr" "$folder/witness" && return
   rm -rf "$folder"

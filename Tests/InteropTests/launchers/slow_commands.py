@@ -91,6 +91,18 @@ class SSH(Commands, unittest.TestCase):
                 self.assertEqual(len(attempt.sleepers()), count)
                 attempt.wake()
 
+    def test_other_processes_of_a_busy_host_are_ignored(self):
+        busy = ssh("for n in $(seq 500); do SLEEP & done; while sleep 0.01; do :; done")
+        call = busy.run()
+        busy.asleep(500)
+        for server in plain, pam, test_commands.busybox, test_commands.hidden:
+            attempt = ssh("true", server)
+            done = attempt.run().expect()
+            self.assertEqual((done.log, done.is_clean), ("", True))
+            attempt.stop().expect()
+        self.assertEqual(len(busy.sleepers()), 500)
+        call.signal(signal.SIGTERM).expect(143)
+
     def test_stop_ends_a_container_that_the_command_has_started(self):
         attempt = ssh(f"podman run --name remote {IMAGE} SLEEP", user="worker")
         self.addCleanup(servers.call, *servers.as_user("worker"), "podman", "rm", "-ft0", "remote")

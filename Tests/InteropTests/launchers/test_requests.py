@@ -52,6 +52,7 @@ class Requests(unittest.TestCase):
         for text in json.dumps(document), json.dumps(document, indent=1, ensure_ascii=False), "0":
             self.assertEqual(echo(text.encode()).expect().result, text)
         self.assertEqual(echo(b"1", result="none").expect().result, "")
+        self.assertEqual(echo(b"12345", VAR_CARILLON_MAX_RESULT_BYTES=4).expect().result, "")
 
     def test_any_other_response_succeeds_without_a_result(self):
         bodies = b'V [1,] {1:2} 01 {}{} "\\ud800" "\\x" "\xff" "\xed\xa0\x80" 1\0 {"a":1'.split()
@@ -65,7 +66,7 @@ class Requests(unittest.TestCase):
         text, items = 'a "b" \\ é\x1b\n' * 20_000, list(range(50_000))
         for body, result in (text, text), (json.dumps(items), items):
             self.assertEqual(json.loads(echo(body.encode(), result="body").expect().result), result)
-        for body, error in (b"a\0", "binary"), (b"\xff", "UTF-8"), (b"1" * (2 << 20), "1 MiB"):
+        for body, error in (b"a\0", "binary"), (b"\xff", "UTF-8"), (b"1" * (2 << 20), "exceeds"):
             self.assertTrue(echo(body, result="body").expect(65, error=error).report["final"])
 
     def test_values_stay_data_in_xml(self):
