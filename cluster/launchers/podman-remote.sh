@@ -27,7 +27,8 @@ guard() {
   trap '' TERM
   read -r _ || return
   true >"$folder/interrupted"
-  kill -s TERM 0
+  # -1 includes other sessions, but is safe only if the container has its own process IDs.
+  if [ $$ = 1 ]; then kill -TERM -1; else kill -TERM 0; fi
   while read -r _; do :; done
 }
 

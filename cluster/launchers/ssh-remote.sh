@@ -42,6 +42,16 @@ stop() {
   echo stopped
 }
 
+# Without a pinned host key, the same name or address may lead another worker to another machine.
+stop_if_known() {
+  if [ ! -e "$folder" ] && ! is_stopped; then
+    echo "the host has no trace of it, and may be another machine for this worker: set the option host_key," \
+      "or start the original worker" >&2
+    return 1
+  fi
+  stop
+}
+
 copy_word() { read -r word && echo "$word"; }
 
 # Ends the command when the launcher's connection closes or is silent for a minute.

@@ -104,8 +104,9 @@ class SSH(Commands, unittest.TestCase):
         call.signal(signal.SIGTERM).expect(143)
 
     def test_stop_ends_a_container_that_the_command_has_started(self):
-        attempt = ssh(f"podman run --name remote {IMAGE} SLEEP", user="worker")
-        self.addCleanup(servers.call, *servers.as_user("worker"), "podman", "rm", "-ft0", "remote")
+        # With this name, the podman launcher removes what remains of the killed container.
+        name = f"carillon-{test_commands.Podman.attempt(self, '').id}"
+        attempt = ssh(f"podman run --name {name} {IMAGE} SLEEP", user="worker")
         call = attempt.run()
         attempt.asleep()
         attempt.stop().expect()

@@ -149,8 +149,17 @@ class SSH(Commands, unittest.TestCase):
             call.wait()
             attempt.stop().expect()
 
-    def test_another_machine_does_not_confirm_for_its_own_loopback_address(self):
-        ssh("true", host_key=None).stop(ELSEWHERE=1).expect(69, error="another machine")
+    def test_another_worker_needs_a_host_key_or_a_trace_of_the_attempt(self):
+        (TOP / "app/.ssh").mkdir()
+        (TOP / "app/.ssh/known_hosts").write_text(f"* {plain.host_key}\n")
+        ssh("true").stop(ELSEWHERE=1).expect()
+        attempt = ssh("SLEEP", host_key=None, caller="app")
+        attempt.stop(ELSEWHERE=1).expect(69, error="another machine")
+        call = attempt.run()
+        attempt.asleep()
+        for _ in range(2):
+            attempt.stop(ELSEWHERE=1).expect()
+        call.expect(255, "unknown")
 
     def test_lost_connection_is_reported_and_ends_the_command(self):
         attempt = ssh("SLEEP", user="app")
