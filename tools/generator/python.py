@@ -35,6 +35,7 @@ TYPE_NAME = 6
 # The messages that the library builds from keyword arguments, and the fields that it takes otherwise.
 KEYWORDS = {
     "Job": {"name"},
+    "Schedule": {"name", "job"},
     "Consumer": {"name"},
     "EnqueueRequest": {"job", "payload"},
     "EventDraft": {"name", "payload", "key"},

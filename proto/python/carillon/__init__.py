@@ -21,6 +21,7 @@ from ._errors import (
     Unavailable,
     Unimplemented,
 )
+from ._jobs import Jobs
 from ._json import convert, register_type
 from ._values import Child, Delivery, Event, Submission
 from ._version import __version__
@@ -44,6 +45,7 @@ __all__ = [
     "FailedPrecondition",
     "InvalidArgument",
     "InvalidID",
+    "Jobs",
     "NotFound",
     "PermissionDenied",
     "Reject",

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from . import api
 from ._calls import Caller, Steps
-from ._errors import AlreadyExists
+from ._declared import merged, merged_schedules, without_record
+from ._errors import AlreadyExists, Error, NotFound, Unimplemented
+from ._jobs import Jobs, definition
 from ._messages import build, differences
 from ._operations import call
 from ._values import Seconds
@@ -21,34 +24,85 @@ _Jobs, _Consumers = api.JobService, api.ConsumerService
 
 
 def apply_job(
-    self: Caller, name: str, *, call_timeout: Seconds | None = None, **options: Unpack[JobOptions]
+    self: Caller,
+    name: str,
+    *,
+    replace: bool = False,
+    call_timeout: Seconds | None = None,
+    **options: Unpack[JobOptions],
 ) -> Steps[api.Job]:
-    """Creates the job or replaces its definition, and returns it. A disabled job stays disabled.
+    """Creates or updates the job, and returns it. The handler defaults to the job's name.
 
-    Omitted options return to their defaults. The handler defaults to the job's name.
+    Options that an earlier call set and that are now omitted return to their defaults. Options that an
+    operator has added stay, unless `replace` is true. A disabled job stays disabled.
     """
-    request = api.ApplyJobsRequest(jobs=[_with_handler(build(api.Job, {"name": name, **options}))])
+    wanted = definition(name, options)
+    found = None if replace else (yield from _find(self, wanted.name, call_timeout))
+    request = api.ApplyJobsRequest(jobs=[merged(wanted, found)])
     answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
     for warning in answer.items[0].after.warnings:
         self._nodes.warn(warning)
-    return answer.items[0].after
+    return without_record(answer.items[0].after)
+
+
+def apply_jobs(
+    self: Caller,
+    jobs: Jobs,
+    *,
+    prune: bool = True,
+    dry_run: bool = False,
+    call_timeout: Seconds | None = None,
+) -> Steps[list[api.ApplyJobsResponse.Item]]:
+    """Applies all declared jobs and schedules or none, and returns what happened to each job.
+
+    Removes the options and schedules that have left the code, and with `prune` also the jobs. Keeps
+    the options and schedules that operators have added.
+    """
+    if not list(jobs):
+        raise ValueError(
+            f"{jobs.owner!r} declares no jobs: import the modules that declare them before applying"
+        )
+    request = api.ApplyJobsRequest(
+        owner=jobs.owner, prune=prune, validate_only=dry_run, with_schedules=True
+    )
+    for declared in jobs:
+        found = yield from _find(self, declared.job.name, call_timeout)
+        schedules = (yield from _schedules(self, found, call_timeout)) if found else []
+        if found and found.schedule:
+            found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
+        request.jobs.append(merged(declared.job, found))
+        request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+    try:
+        answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
+    except Error as error:
+        if isinstance(error, Unimplemented):
+            error.message += " (apply_jobs requires release 0.5.0 or later on all nodes)"
+        if place := re.match(r"(jobs|schedules)\[(\d+)\]", error.field):
+            one = getattr(request, place[1])[int(place[2])]
+            subject = f"job {one.name}" if place[1] == "jobs" else f"schedule {one.job}/{one.name}"
+            error.message = f"{subject}: {error.message.removeprefix(place[0] + '.')}"
+        raise
+    for item in answer.items:
+        for warning in (*item.before.warnings, *item.after.warnings):
+            self._nodes.warn(warning)
+    return list(answer.items)
 
 
 def ensure_job(
     self: Caller, name: str, *, call_timeout: Seconds | None = None, **options: Unpack[JobOptions]
 ) -> Steps[api.Job]:
     """Like `apply_job`, but only logs a warning if an existing job differs from `options`."""
-    wanted = build(api.Job, {"name": name, **options})
-    request = api.CreateJobRequest(job=wanted)
-    _with_handler(request.job)
+    wanted = definition(name, options)
+    request = api.CreateJobRequest(job=merged(wanted, None))
     try:
-        return (yield from call(self, _Jobs.CreateJob, request, call_timeout=call_timeout))
+        created = yield from call(self, _Jobs.CreateJob, request, call_timeout=call_timeout)
+        return without_record(created)
     except AlreadyExists:
         query = api.GetJobRequest(job=name)
-    found = yield from call(self, _Jobs.GetJob, query, call_timeout=call_timeout)
-    # The cluster returns these two values in another form.
-    if wanted.schedule == "@reboot":
-        wanted.schedule, wanted.at_boot = "", True
+    found = without_record((yield from call(self, _Jobs.GetJob, query, call_timeout=call_timeout)))
+    if not options.get("handler"):
+        wanted.handler = ""
+    # The cluster omits the default zone.
     if wanted.zone == "UTC" and not found.zone:
         wanted.zone = ""
     _warn(self, "job", name, differences(wanted, found))
@@ -90,10 +144,27 @@ def ensure_consumer(
     return found
 
 
-def _with_handler(job: api.Job) -> api.Job:
-    if not {field.name for field, _ in job.ListFields()} & {"handler", "command", "steps"}:
-        job.handler = job.name
-    return job
+def _find(self: Caller, name: str, timeout: Seconds | None) -> Steps[api.Job | None]:
+    try:
+        job = yield from call(self, _Jobs.GetJob, api.GetJobRequest(job=name), call_timeout=timeout)
+    except NotFound:
+        return None
+    return job if job.name == name else None  # The name may look like another job's ID.
+
+
+def _schedules(self: Caller, job: api.Job, timeout: Seconds | None) -> Steps[list[api.Schedule]]:
+    found: list[api.Schedule] = []
+    method = api.ScheduleService.ListSchedules
+    request = api.ListSchedulesRequest(job=job.name, page_size=1000)
+    while True:
+        try:
+            page = yield from call(self, method, request, call_timeout=timeout)
+        except NotFound:  # The job is deleted, and only remains for its unfinished executions.
+            return []
+        found += page.schedules
+        if not page.next_page_token:
+            return found
+        request.page_token = page.next_page_token
 
 
 def _consumer(

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from . import api
 from ._context import Context
+from ._jobs import Jobs
 from ._json import declared_types
 from ._nodes import Credentials, Nodes, has_endpoints
 from ._service import Service
@@ -70,6 +71,11 @@ class Worker(Service[Context]):
             queues=[queues] if isinstance(queues, str) else queues,
         )
         self._handlers: dict[tuple[str, str], Handler] = {}
+
+    def include(self, jobs: Jobs) -> None:
+        """Registers the functions of all jobs that have been declared so far."""
+        for one in jobs:
+            self.handler(one.job.handler, module=one.job.module)(one.function)
 
     def handler(self, name: str, *, module: str = "") -> Callable[[H], H]:
         """Returns a decorator that registers a regular or `async` function as the named handler."""

@@ -60,6 +60,33 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "reuse": "bool | None",
     "workspace": "bool | None",
 }, total=False)
+ScheduleKeywords = _t.TypedDict("ScheduleKeywords", {
+    "cron": "str | None",
+    "interval": "_api.Interval | IntervalFields | None",
+    "at_time": "_timestamp.Timestamp | _datetime.datetime | dict[str, int] | None",
+    "zone": "str | None",
+    "enabled": "bool | None",
+    "overlap": "int | str | None",
+    "catch_up": "int | str | None",
+    "payload": "_t.Any | None",
+    "content_type": "str | None",
+    "description": "str | None",
+    "labels": "_t.Mapping[str, str] | None",
+    "start_time": "_timestamp.Timestamp | _datetime.datetime | dict[str, int] | None",
+    "end_time": "_timestamp.Timestamp | _datetime.datetime | dict[str, int] | None",
+    "max_runs": "int | None",
+    "exclusions": "_t.Iterable[_api.ExclusionWindow | ExclusionWindowFields] | None",
+    "calendars": "_t.Iterable[str] | None",
+    "jitter": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "spread": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "buffer_limit": "int | None",
+    "catch_up_window": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "catch_up_limit": "int | None",
+    "lateness": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "pause_on_failure": "bool | None",
+    "queue": "str | None",
+    "priority": "int | None",
+}, total=False)
 ConsumerKeywords = _t.TypedDict("ConsumerKeywords", {
     "mode": "int | str | None",
     "filter": "_api.EventFilter | str | EventFilterFields | None",
@@ -251,6 +278,17 @@ FlowStepFields = _t.TypedDict("FlowStepFields", {
     "launcher": "str | None",
     "launcher_options": "_t.Mapping[str, str] | None",
     "retry_delay": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+}, total=False)
+IntervalFields = _t.TypedDict("IntervalFields", {
+    "every": "int | None",
+    "unit": "int | str | None",
+    "anchor_time": "_timestamp.Timestamp | _datetime.datetime | dict[str, int] | None",
+}, total=False)
+ExclusionWindowFields = _t.TypedDict("ExclusionWindowFields", {
+    "cron": "str | None",
+    "span": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "zone": "str | None",
+    "note": "str | None",
 }, total=False)
 EventFilterFields = _t.TypedDict("EventFilterFields", {
     "names": "_t.Iterable[str] | None",

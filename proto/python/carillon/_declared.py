@@ -1,0 +1,106 @@
+"""Merges what code declares about a job or a schedule with what operators have set in the cluster.
+
+A label lists the fields that the code set. The next apply can therefore tell an option that has left
+the code, which it resets, from an option that an operator has added, which it keeps.
+"""
+
+from __future__ import annotations
+
+import itertools
+from collections.abc import Iterable, Iterator, Mapping, MutableMapping
+from copy import deepcopy
+from typing import Any, TypeVar
+from urllib.parse import quote, unquote
+
+from . import api
+
+Definition = TypeVar("Definition", api.Job, api.Schedule)
+
+_LABEL = "set-by-code"
+_MAX_LABEL_BYTES = 256
+#: The messages whose fields are independent options. Any other message is a single option.
+_GROUPS = {"retry", "timeouts", "concurrency", "resources", "logs", "retention", "notify"}
+#: Never copied from the cluster, which itself keeps a job disabled if an operator has disabled it.
+_NOT_KEPT = ("enabled", "handler", "command", "steps")
+
+
+def merged(wanted: Definition, found: Definition | None) -> Definition:
+    """Returns `wanted` with its record, and with the options of `found` that code has not set."""
+    result = type(wanted)() if found is None else without_record(found)
+    if isinstance(result, api.Job):
+        _clear_defaults(result)
+    paths: list[str] = sorted(set(_paths(wanted)) - {"name", "job", *_NOT_KEPT})
+    for path in (*_NOT_KEPT, *paths, *([] if found is None else _recorded(found))):
+        _clear(result, path)
+    result.MergeFrom(wanted)
+    record = ",".join(paths)
+    for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
+        result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
+    return result
+
+
+def merged_schedules(
+    wanted: Iterable[api.Schedule], found: Iterable[api.Schedule], job: api.Job | None
+) -> list[api.Schedule]:
+    """Returns the declared schedules of `job`, followed by those that operators have added."""
+    others = {one.name: one for one in found}
+    declared = [merged(one, others.pop(one.name, None)) for one in wanted]
+    if job is not None and "schedule" in _recorded(job):
+        others.pop("default", None)  # `apply_job` created it.
+    return declared + [one for one in others.values() if _LABEL not in one.labels]
+
+
+def without_record(definition: Definition) -> Definition:
+    result = deepcopy(definition)
+    for key in itertools.takewhile(result.labels.__contains__, _keys()):
+        del result.labels[key]
+    return result
+
+
+def _keys() -> Iterator[str]:
+    yield _LABEL
+    yield from (f"{_LABEL}-{number}" for number in itertools.count(2))
+
+
+def _recorded(definition: Definition) -> list[str]:
+    keys = itertools.takewhile(definition.labels.__contains__, _keys())
+    return "".join(definition.labels[key] for key in keys).split(",")
+
+
+def _paths(definition: Definition) -> Iterator[str]:
+    for field, value in definition.ListFields():
+        if isinstance(value, Mapping):
+            yield from (f"{field.name}.{quote(key)}" for key in value)
+        elif field.name in _GROUPS and value.ListFields():
+            yield from (f"{field.name}.{inner.name}" for inner, _ in value.ListFields())
+        else:
+            yield field.name
+
+
+def _clear(message: Any, path: str) -> None:
+    """Ignores an unknown path, which a newer library may have recorded."""
+    name, _, inner = path.partition(".")
+    if name not in message.DESCRIPTOR.fields_by_name:
+        return
+    value = getattr(message, name)
+    if not inner:
+        message.ClearField(name)
+    elif isinstance(value, MutableMapping):
+        if unquote(inner) in value:
+            del value[unquote(inner)]
+    elif name in _GROUPS:
+        _clear(value, inner)
+        if not value.ByteSize():
+            message.ClearField(name)
+
+
+def _clear_defaults(job: api.Job) -> None:
+    """Removes the defaults that the cluster fills in, so that they do not become explicit settings."""
+    is_default = {
+        "queue": job.queue == "default",
+        "priority": job.priority == 5,
+        "retry.retries": job.retry.retries == (3 if job.handler else 0),
+        "timeouts.attempt": job.handler and job.timeouts.attempt.ToMilliseconds() == 300_000,
+    }
+    for path in filter(is_default.get, is_default):
+        _clear(job, path)

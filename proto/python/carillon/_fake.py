@@ -1,0 +1,181 @@
+"""Answers the calls of `testing.Client` from memory, in place of a cluster's nodes."""
+
+from __future__ import annotations
+
+import threading
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from grpc import StatusCode
+
+from . import api
+from ._errors import AlreadyExists, InvalidArgument, NotFound
+from ._nodes import Nodes
+from ._values import encode
+
+
+class FakeCluster:
+    """Each method with a capitalized name serves the API method of that name."""
+
+    def __init__(self, jobs: Iterable[api.Job] | None) -> None:
+        self.accepts_any_job = jobs is None
+        self.jobs = {job.name: job for job in jobs or ()}
+        self.requests: list[api.EnqueueRequest] = []
+        self.executions: dict[str, api.Execution] = {}
+        self.events: list[api.EventDraft] = []
+        self.results: dict[str, Any] = {}
+        self.failures: list[Exception] = []
+        self._answers: dict[str, tuple[tuple[str, bytes], bytes]] = {}
+        self._lock = threading.Lock()
+
+    def answer(self, path: str, body: bytes, key: str | None) -> bytes:
+        service, name = path.rpartition(".")[2].split("/")
+        if not hasattr(self, name):
+            raise NotImplementedError(f"the fake client does not support {name}: use a cluster")
+        with self._lock:
+            if self.failures:
+                raise self.failures.pop(0)
+            if key in self._answers:
+                first, answer = self._answers[key]
+                if first != (path, body):
+                    message = f"the idempotency key {key!r} was used for a different request"
+                    code = StatusCode.INVALID_ARGUMENT
+                    raise InvalidArgument(code, message, "IDEMPOTENCY_KEY_REUSED")
+                return answer
+            request = getattr(getattr(api, service), name).request.FromString(body)
+            answer = bytes(getattr(self, name)(request).SerializeToString())
+            if key:
+                self._answers[key] = (path, body), answer
+            return answer
+
+    def end(self, execution: api.Execution, outcome: Any) -> None:
+        if isinstance(outcome, BaseException):
+            execution.state, execution.error = api.Execution.FAILED, str(outcome)
+        else:
+            execution.result = encode(outcome, "the result")
+            execution.state = api.Execution.COMPLETED
+
+    def Enqueue(self, request: api.EnqueueRequest) -> api.EnqueueResponse:
+        if not self.accepts_any_job:
+            self.GetJob(request)
+        holder = request.job, request.dedup_key, api.Execution.PENDING
+        for other in self.executions.values() if request.dedup_key else ():
+            if (other.job, other.dedup_key, other.state) == holder:
+                return api.EnqueueResponse(execution=other.id, disposition="KEPT")
+        self.requests.append(request)
+        execution = api.Execution(
+            id=f"{len(self.requests):013}",
+            state="PENDING",
+            job=request.job,
+            payload=request.payload,
+            content_type=request.content_type,
+            dedup_key=request.dedup_key,
+            labels=request.labels,
+        )
+        self.executions[execution.id] = execution
+        if request.job in self.results:
+            self.end(execution, self.results[request.job])
+        return api.EnqueueResponse(execution=execution.id, disposition="CREATED")
+
+    def EnqueueBatch(self, request: api.EnqueueBatchRequest) -> api.EnqueueBatchResponse:
+        return api.EnqueueBatchResponse(responses=[self.Enqueue(one) for one in request.requests])
+
+    def GetExecution(self, request: Any) -> api.Execution:
+        if request.execution not in self.executions:
+            message = f"execution {request.execution!r} not found"
+            raise NotFound(StatusCode.NOT_FOUND, message, "NOT_FOUND")
+        return self.executions[request.execution]
+
+    def AwaitExecution(self, request: api.AwaitExecutionRequest) -> api.Execution:
+        execution = self.GetExecution(request)
+        if execution.job in self.results and execution.state == api.Execution.PENDING:
+            self.end(execution, self.results[execution.job])
+        if execution.state in (api.Execution.PENDING, api.Execution.DELAYED):
+            raise TimeoutError(
+                f"execution {execution.id} has not ended: "
+                f"set the fake client's results[{execution.job!r}], or call run_pending"
+            )
+        return execution
+
+    def CancelExecution(self, request: api.CancelExecutionRequest) -> api.Execution:
+        execution = self.GetExecution(request)
+        if execution.state in (api.Execution.PENDING, api.Execution.DELAYED):
+            execution.state, execution.cancel_reason = api.Execution.CANCELLED, request.reason
+        return execution
+
+    def PublishEvents(self, request: api.PublishEventsRequest) -> api.PublishEventsResponse:
+        items = []
+        for event in request.events:
+            self.events.append(event)
+            items.append(api.PublishEventsResponse.Item(id=f"{len(self.events):013}"))
+        return api.PublishEventsResponse(items=items)
+
+    def GetJob(self, request: api.GetJobRequest | api.EnqueueRequest) -> api.Job:
+        if request.job not in self.jobs:
+            raise NotFound(StatusCode.NOT_FOUND, f"job {request.job!r} not found", "NOT_FOUND")
+        return self.jobs[request.job]
+
+    def CreateJob(self, request: api.CreateJobRequest) -> api.Job:
+        if request.job.name in self.jobs:
+            raise AlreadyExists(StatusCode.ALREADY_EXISTS, f"job {request.job.name!r} exists")
+        return self.jobs.setdefault(request.job.name, request.job)
+
+    def ApplyJobs(self, request: api.ApplyJobsRequest) -> api.ApplyJobsResponse:
+        if not request.validate_only:
+            self.jobs.update((job.name, job) for job in request.jobs)
+        items = [api.ApplyJobsResponse.Item(job=job.name, after=job) for job in request.jobs]
+        return api.ApplyJobsResponse(items=items)
+
+    def ListSchedules(self, request: api.ListSchedulesRequest) -> api.ListSchedulesResponse:
+        return api.ListSchedulesResponse()
+
+    def CreateConsumer(self, request: api.CreateConsumerRequest) -> api.Consumer:
+        return request.consumer
+
+
+class FakeNodes(Nodes):
+    def __init__(self, cluster: FakeCluster) -> None:
+        super().__init__("127.0.0.1:1", {"token": "unused"})
+        self._cluster = cluster
+
+    def _read_tls(self) -> None:
+        """Ignores the certificate files that the environment names."""
+
+    def channel(self, address: str) -> Any:
+        return _Call(self._cluster)
+
+
+@dataclass
+class _Call:
+    """Plays grpcio's channel, stub and finished call for one request."""
+
+    cluster: FakeCluster
+    path: str = ""
+    body: bytes = b""
+    key: str | None = None
+
+    def unary_unary(self, path: str) -> _Call:
+        return _Call(self.cluster, path)
+
+    def future(self, body: bytes, timeout: float, metadata: Iterable[tuple[str, str]]) -> _Call:
+        return _Call(self.cluster, self.path, body, dict(metadata).get("idempotency-key"))
+
+    def with_call(self, *arguments: Any) -> tuple[None, _Call]:
+        return None, self.future(*arguments)
+
+    def add_done_callback(self, callback: Callable[[_Call], None]) -> None:
+        callback(self)
+
+    def code(self) -> StatusCode:
+        return StatusCode.OK
+
+    def result(self) -> bytes:
+        """An error that is raised here reaches the caller without being retried."""
+        return self.cluster.answer(self.path, self.body, self.key)
+
+    def trailing_metadata(self) -> None:
+        pass
+
+    def cancel(self) -> None:
+        pass
