@@ -14,6 +14,8 @@ watched_paths=(
   'commands: 'Tests/5-Programs/ProcessTests
   'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
+  'py-library: 'docs/guides/python-jobs.md
+  'django: '{proto/python,docs/guides/django.md,Tests/InteropTests/django-tasks}
   'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}
   'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/3-IO/{Functions,Sandbox},Sources/4-Runtime/Worker,Sources/0-System/CLinux}

@@ -55,6 +55,7 @@ step_setup() {
   ! has_slow_steps || flags=(--tests)
   ! is_selected hosts || ! is_root || flags+=(--emulator)
   ! is_selected languages || flags+=(--languages)
+  ! is_selected django || flags+=(--django)
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
   tools/setup "${flags[@]}"
@@ -176,6 +177,9 @@ step_py_library() {
   python_tests library
   [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions
 }
+
+describe django slow clients "the guide's Django application on PostgreSQL: a database restart, a deploy, a killed leader"
+step_django() { python_tests django-tasks; }
 
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
 step_rest() { python_tests rest; }

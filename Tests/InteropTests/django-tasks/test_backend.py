@@ -1,0 +1,249 @@
+"""The backend's side of the interface of `django.tasks`, with a real database and a real cluster."""
+
+import asyncio
+import io
+import sys
+import threading
+import unittest
+from datetime import timedelta
+
+import django
+import postgres
+from asgiref.sync import async_to_sync, sync_to_async
+from django.conf import settings
+from django.core.management import CommandError, call_command
+from django.db import connection, transaction
+from django.tasks import default_task_backend as backend
+from django.tasks import signals, task
+from django.tasks.exceptions import TaskResultDoesNotExist, TaskResultMismatch
+from django.test import override_settings
+from django.utils import timezone
+from library_case import Case, shared
+from nodes import eventually, free_port
+
+import carillon
+from carillon import api
+from carillon.django import current_context, job, manage_connections
+from carillon.django._results import error_of, new_id
+from carillon.django._tasks import cluster_priority
+
+
+def tasks_setting(**options):
+    path = "carillon.django.backend.CarillonBackend"
+    options = {"NAME": "unit", "TIMEOUT": 30, "JOBS": {"retry": {"delay": 0.01}}, **options}
+    return {"default": {"BACKEND": path, "QUEUES": [], "OPTIONS": options}}
+
+
+settings.configure(
+    INSTALLED_APPS=["carillon.django"],
+    DATABASES={"default": {"ENGINE": "django.db.backends.postgresql", "NAME": "postgres"}},
+    TASKS=tasks_setting(),
+)
+django.setup()
+started, cancelled = threading.Event(), threading.Event()
+
+
+@job(name="echo")
+@task(priority=30, queue_name="fast")
+def echo(value=None):
+    return value
+
+
+@job(retries=1)
+@task(takes_context=True)
+def flaky(context, failures):
+    if context.attempt <= failures:
+        raise KeyError(context.attempt)
+    return context.task_result.id, current_context().job
+
+
+@task
+def unusable():
+    return object()
+
+
+@task
+async def endless():
+    try:
+        started.set()
+        await asyncio.Event().wait()
+    finally:
+        cancelled.set()
+
+
+def query(statement):
+    with connection.cursor() as cursor:
+        return cursor.execute(statement).fetchone()[0]
+
+
+def manage(*arguments):
+    call_command(*arguments, stdout=(output := io.StringIO()))
+    return output.getvalue()
+
+
+def setUpModule():
+    postgres.server()
+    unittest.enterModuleContext(
+        override_settings(TASKS=tasks_setting(ENDPOINTS=shared().addresses))
+    )
+    manage("migrate")
+    manage("carillon_apply")
+    worker = carillon.Worker(shared().addresses)
+    worker.include(backend.jobs())
+    worker.handler("query")(lambda context: sync_to_async(query)(context.payload))
+    manage_connections(worker)
+    (thread := threading.Thread(target=worker.run, daemon=True)).start()
+    for cleanup in connection.close, backend.outbox.client.close, thread.join, worker.stop:
+        unittest.addModuleCleanup(cleanup)
+
+
+class Backend(Case):
+    def finished(self, result):
+        eventually("the task's end", lambda: result.refresh() or result.is_finished, 60)
+        return result
+
+    def executions(self, result):
+        return list(self.client.executions(f'labels.django-task = "{result.id}"'))
+
+    def relay(self):
+        backend.outbox.rows.exclude(next_try=None).update(next_try=timezone.now())
+        backend.outbox.send_due(threading.Event())
+
+    def test_a_result_has_the_value_and_the_times(self):
+        value = {"text": "é\0🎉", "numbers": [2**70, 0.1]}
+        result = self.finished(async_to_sync(echo.aenqueue)(value=value))
+        self.assertEqual((result.return_value, result.attempts, result.errors), (value, 1, []))
+        self.assertTrue(result.enqueued_at and result.started_at <= result.finished_at)
+        self.assertEqual(async_to_sync(echo.aget_result)(result.id), result)
+        self.assertRaises(TaskResultMismatch, flaky.get_result, result.id)
+        [execution] = self.executions(result)
+        self.assertEqual((execution.queue, execution.priority), ("fast", 3))
+        for id in new_id(), "0" * 40, "", '" OR job:*', "\0", "u" * 13, execution.id:
+            self.assertRaises(TaskResultDoesNotExist, echo.get_result, id)
+
+    def test_using_reaches_the_cluster_and_the_result(self):
+        later = timezone.now() + timedelta(days=1)
+        changed = echo.using(priority=0, queue_name="default", run_after=later)
+        result = echo.get_result(changed.enqueue().id)
+        self.assertEqual((result.task, result.status, result.attempts), (changed, "READY", 0))
+        [one] = self.executions(result)
+        self.assertEqual(
+            (one.queue, one.priority, one.state), ("default", 5, api.Execution.DELAYED)
+        )
+        self.client.cancel(one.id)
+        self.assertIn("CANCELLED", self.finished(result).errors[0].traceback)
+        levels = map(cluster_priority, (100, 26, 25, 1, 0, -1, -100))
+        self.assertEqual(list(levels), [1, 3, 4, 4, 5, 6, 9])
+
+    def test_retries_errors_and_signals(self):
+        seen = {}
+
+        def record(task_result, **_):
+            seen.setdefault(task_result.id, []).append(task_result.status)
+            assert not task_result.is_finished, "a failing receiver does not repeat the task"
+
+        for signal in signals.task_enqueued, signals.task_started, signals.task_finished:
+            signal.connect(record)
+            self.addCleanup(signal.disconnect, record)
+        with transaction.atomic():
+            good, bad = flaky.enqueue(1), flaky.enqueue(2)
+        self.assertEqual(self.finished(good).return_value, [good.id, "unit.test_backend.flaky"])
+        self.assertEqual([one.exception_class for one in self.finished(bad).errors], [KeyError] * 2)
+        self.assertRegex(bad.errors[1].traceback, "(?s)^Traceback.*in flaky.*KeyError: 2")
+        for result, end in (good, "SUCCESSFUL"), (bad, "FAILED"):
+            self.assertEqual(seen[result.id], ["READY", "RUNNING", "RUNNING", end])
+
+    def test_an_unusable_result_is_not_retried(self):
+        result = self.finished(unusable.enqueue())
+        self.assertEqual([one.exception_class for one in result.errors], [TypeError])
+
+    def test_a_cancellation_or_a_timeout_stops_a_coroutine(self):
+        [execution] = self.executions(endless.enqueue())
+        self.assertTrue(started.wait(60))
+        self.client.cancel(execution.id)
+        self.assertTrue(cancelled.wait(60))
+        result = endless.get_result(self.client.enqueue(execution.job, retries=0, timeout=1))
+        self.assertIs(self.finished(result).errors[-1].exception_class, TimeoutError)
+
+    def test_only_committed_tasks_are_sent(self):
+        with transaction.atomic():
+            kept = echo.enqueue()
+            with transaction.atomic():
+                dropped = echo.enqueue()
+                transaction.set_rollback(True)
+            self.assertEqual((echo.get_result(kept.id), self.executions(kept)), (kept, []))
+        self.assertEqual(len(self.executions(kept)), 1)
+        self.assertRaises(TaskResultDoesNotExist, dropped.refresh)
+
+    def test_a_task_that_its_process_did_not_finish_sending_runs_once(self):
+        transaction.set_autocommit(False)
+        unsent, sent = echo.enqueue(), echo.enqueue()
+        transaction.commit()
+        transaction.set_autocommit(True)
+        body = bytes(backend.outbox.rows.get(id=sent.id).request)
+        self.client.call(api.ExecutionService.Enqueue, api.EnqueueRequest.FromString(body))
+        self.relay()
+        self.assertEqual([len(self.executions(one)) for one in (unsent, sent)], [1, 1])
+        self.assertEqual(manage("carillon_unsent"), "")
+
+    def test_an_outage_delays_only_the_first_enqueue(self):
+        away = tasks_setting(ENDPOINTS=f"127.0.0.1:{free_port()}", TIMEOUT=0.1)
+        with override_settings(TASKS=away), self.assertLogs("carillon"), backend.outbox.client:
+            results = [echo.enqueue(number) for number in range(3)]
+        self.assertEqual(backend.outbox.rows.exclude(error="").count(), 1)
+        self.relay()
+        self.assertEqual([self.finished(one).return_value for one in results], [0, 1, 2])
+
+    def test_a_rejected_task_fails_and_is_kept(self):
+        for size in 1 << 20, 5 << 20:
+            with self.assertLogs("carillon", "ERROR"):
+                result = echo.enqueue("x" * size)
+            self.assertEqual(self.finished(result).status, "FAILED")
+            self.assertIn("unit.echo  rejected", manage("carillon_unsent"))
+            self.assertIn("unit.echo  waiting", manage("carillon_unsent", "--retry"))
+            self.assertEqual(manage("carillon_unsent", "--discard", result.id), "1 discarded\n")
+
+    def test_invalid_arguments_fail_in_the_caller(self):
+        for arguments in [1, 2], [object()], [float("nan")]:
+            self.assertRaises(TypeError, echo.enqueue, *arguments)
+
+    def test_arguments_of_a_newer_version_wait_for_another_worker(self):
+        id = self.client.enqueue("unit.echo", {"args": [1, 2]}, labels={"django-task": new_id()})
+        self.addCleanup(self.client.cancel, id)
+        eventually("a delay", lambda: self.client.execution(id).state == api.Execution.DELAYED)
+        self.assertEqual(self.client.execution(id).attempts[0].outcome, api.Attempt.SNOOZED)
+
+    def test_neither_a_payload_nor_an_error_chooses_code(self):
+        for payload in (
+            {"task": "this.s"},
+            ["this.s"],
+            {"args": "this.s"},
+            {"args": [1, 2]},
+            b"this",
+        ):
+            result = self.finished(echo.get_result(self.client.enqueue("unit.echo", payload)))
+            self.assertEqual((result.status, result.attempts), ("FAILED", 1))
+        self.assertIs(error_of("this.s: no").exception_class, Exception)
+        self.assertNotIn("this", sys.modules)
+
+    def test_a_plain_async_handler_does_not_inherit_a_broken_connection(self):
+        broken = self.ended(self.begin("query", "select pg_terminate_backend(pg_backend_pid())"))
+        self.assertIn("terminating connection", broken.error)
+        session = self.client.result(self.begin("query", "select pg_backend_pid()"), 60)
+        rows = f"select count(*) from pg_stat_activity where pid = {session}"
+        eventually("the end of its connection", lambda: query(rows) == 0)
+
+    def test_the_checks_find_mistakes(self):
+        manage("makemigrations", "--check", "--dry-run")
+        for options, text in [
+            ({"NAME": ""}, "invalid NAME"),
+            ({"NAME": "n" * 120}, "invalid job name"),
+            ({"ENDPOINT": "a"}, "unknown option 'ENDPOINT'"),
+            ({"DATABASE": "other"}, "invalid DATABASE"),
+            ({"TIMEOUT": "2"}, "invalid TIMEOUT"),
+            ({"JOBS": {"retrys": 1}}, "unknown option 'retrys'"),
+            ({"JOBS": {"schedule": "@daily"}}, "schedule 'default' of task .*flaky.*'failures'"),
+        ]:
+            with override_settings(TASKS=tasks_setting(**options)):
+                self.assertRaisesRegex(CommandError, text, manage, "check")
+        self.assertRaisesRegex(TypeError, "above @task", job(), print)

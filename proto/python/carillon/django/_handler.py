@@ -1,0 +1,136 @@
+"""Runs one attempt of a task."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import inspect
+import os
+import socket
+import time
+import traceback
+from collections.abc import Awaitable, Callable
+from functools import partial
+from typing import Any
+
+from asgiref.sync import async_to_sync
+from django.tasks import Task, TaskContext, TaskResult, TaskResultStatus
+from django.tasks.signals import task_finished, task_started
+from django.utils import timezone
+from django.utils.json import normalize_json
+
+from .._context import Context
+from .._values import encode, sendable
+from . import _results as results
+from ._tasks import check_arguments, running
+
+#: How long a task waits for a worker that accepts its arguments, and how often it is offered again.
+_DEPLOY_SECONDS, _SNOOZE_SECONDS = 3600, 10
+#: Together, these fit into an attempt's error.
+_MAX_SUMMARY_BYTES, _MAX_TRACEBACK_BYTES = 500, 3400
+
+
+class TaskFailed(Exception):
+    """Its message becomes the attempt's error, in the form that `error_of` reads."""
+
+
+def worker_name() -> str:
+    return f"{socket.gethostname()}-{os.getpid()}"
+
+
+def run(task: Task[..., Any], context: Context) -> Any:
+    result = _start(task, context)
+    token = running.set(context)
+    task_started.send_robust(type(task.get_backend()), task_result=result)
+    try:
+        value = _call(result, context)
+    except BaseException as error:
+        text, is_whole = _describe(error, context)
+        result.errors.append(results.error_of(text))
+        if context.is_last_attempt or "final" in context._retry:
+            _finish(result, context, TaskResultStatus.FAILED)
+        raise TaskFailed(text) from (None if is_whole else error)
+    else:
+        results.update(result, _return_value=value)
+        _finish(result, context, TaskResultStatus.SUCCESSFUL)
+        return value
+    finally:
+        running.reset(token)
+
+
+def _start(task: Task[..., Any], context: Context) -> TaskResult[..., Any]:
+    id = context.labels.get(results.ID_LABEL)
+    try:
+        result = results.new_result(task, id or context.execution, context.payload, context.labels)
+        check_arguments(task, result.args, result.kwargs)
+    except TypeError:
+        # The sender has checked the arguments, so it runs another version of the task than this worker.
+        if id and time.time() < context.due.timestamp() + _DEPLOY_SECONDS:
+            context.snooze(_SNOOZE_SECONDS)
+        else:
+            context.no_retry()
+        raise
+    now = timezone.now()
+    results.update(
+        result,
+        status=TaskResultStatus.RUNNING,
+        enqueued_at=result.enqueued_at or results.local(context.due),
+        started_at=now,
+        last_attempted_at=now,
+        errors=[results.error_of(context.last_error)] if context.last_error else [],
+        # Django counts the attempts in this list. A lease does not name the earlier workers.
+        worker_ids=[""] * (context.attempt - 1) + [worker_name()],
+    )
+    return result
+
+
+def _call(result: TaskResult[..., Any], context: Context) -> Any:
+    task = result.task
+    first = [TaskContext(task_result=result)] if task.takes_context else []
+    call = partial(task.func, *first, *result.args, **result.kwargs)
+    # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
+    is_async = inspect.iscoroutinefunction(task.func)
+    value = async_to_sync(_cancellable)(call, context) if is_async else call()
+    try:
+        value = normalize_json(value)
+        encode(value, "the result")
+    except Exception:
+        context.no_retry()  # The task has done its work, which a retry would repeat.
+        raise
+    return value
+
+
+async def _cancellable(call: Callable[[], Awaitable[Any]], context: Context) -> Any:
+    loop, task = asyncio.get_running_loop(), asyncio.current_task()
+    assert task
+
+    def cancel() -> None:
+        with contextlib.suppress(RuntimeError):  # The loop is closed.
+            loop.call_soon_threadsafe(task.cancel)
+
+    context._attempt.cancel_task = cancel
+    if context.signal.is_set():
+        cancel()
+    return await call()
+
+
+def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:
+    # In these cases, the cluster ignores what the function has returned or raised.
+    if context.signal.is_set() or context._retry.keys() & {"snooze", "hold"}:
+        return
+    results.update(result, status=status, finished_at=timezone.now())
+    task_finished.send_robust(type(result.task.get_backend()), task_result=result)
+
+
+def _describe(error: BaseException, context: Context) -> tuple[str, bool]:
+    """Returns the attempt's error, and whether it contains the whole traceback."""
+    cls, frames = type(error), error.__traceback__
+    while frames and frames.tb_frame.f_code.co_filename == __file__:
+        frames = frames.tb_next
+    # Masking comes first, because it would not recognize a part of a secret.
+    mask = context.mask
+    message = mask(str(error)).partition("\n")[0]
+    summary = sendable(f"{cls.__module__}.{cls.__qualname__}: {message}", _MAX_SUMMARY_BYTES)
+    trace = mask("".join(traceback.format_exception(cls, error, frames))).encode(errors="replace")
+    end = trace[-_MAX_TRACEBACK_BYTES:]
+    return f"{summary}\n{end.decode(errors='ignore')}", end == trace

@@ -1,0 +1,152 @@
+"""Converts between Django's task results and the cluster's requests and executions."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+import secrets
+import sys
+import time
+from collections.abc import Mapping
+from datetime import datetime, timezone
+from typing import Any
+
+from django.conf import settings
+from django.tasks import Task, TaskResult, TaskResultStatus
+from django.tasks.base import TaskError
+from django.tasks.exceptions import InvalidTask
+from django.utils.timezone import make_naive
+
+from .. import api
+from .._messages import with_payload
+from .._values import decode, time_of
+from ._tasks import cluster_priority
+
+#: The indexed label that holds the result's ID, which Django needs before the execution exists.
+ID_LABEL = "django-task"
+_STATUSES = {
+    api.Execution.PENDING: TaskResultStatus.READY,
+    api.Execution.DELAYED: TaskResultStatus.READY,
+    api.Execution.BLOCKED: TaskResultStatus.READY,
+    api.Execution.RUNNING: TaskResultStatus.RUNNING,
+    api.Execution.COMPLETED: TaskResultStatus.SUCCESSFUL,
+}
+_FAILURES = api.Attempt.FAILED, api.Attempt.TIMEOUT, api.Attempt.LOST, api.Attempt.MEMORY
+
+
+def new_id() -> str:
+    """Returns the time in milliseconds, followed by 112 random bits."""
+    return f"{time.time_ns() // 1_000_000:012x}{secrets.token_hex(14)}"
+
+
+def time_of_id(id: str) -> datetime | None:
+    """Returns None unless the ID has the form of `new_id`."""
+    if not re.fullmatch("0[0-9a-f]{39}", id):
+        return None
+    return datetime.fromtimestamp(int(id[:12], 16) / 1000, timezone.utc)
+
+
+def request_of(
+    result: TaskResult[..., Any], defined: Task[..., Any], job: str
+) -> api.EnqueueRequest:
+    """Overrides only what `using` has changed, so that an operator's settings apply otherwise."""
+    task, labels = result.task, {ID_LABEL: result.id}
+    options: dict[str, Any] = {"job": job, "labels": labels}
+    if task.priority != defined.priority:
+        options["priority"] = cluster_priority(task.priority)
+        labels["django-priority"] = str(int(task.priority))
+    if task.queue_name != defined.queue_name:
+        options["queue"] = labels["django-queue"] = task.queue_name
+    if task.run_after:
+        options["not_before"] = task.run_after
+        labels["django-run-after"] = task.run_after.isoformat()
+    return with_payload(api.EnqueueRequest, {"args": result.args, "kwargs": result.kwargs}, options)
+
+
+def new_result(
+    task: Task[..., Any], id: str, payload: Any, labels: Mapping[str, str]
+) -> TaskResult[..., Any]:
+    """Returns the result of a task that has not started. Raises `TypeError` for a malformed payload."""
+    if not (
+        isinstance(payload, dict)
+        and payload.keys() <= {"args", "kwargs"}
+        and isinstance(payload.get("args", []), list)
+        and isinstance(payload.get("kwargs", {}), dict)
+    ):
+        raise TypeError('invalid payload for a task: use {"args": [...], "kwargs": {...}}')
+    # These values only inform the application, and its settings may no longer allow them.
+    with contextlib.suppress(InvalidTask, ValueError):
+        run_after = labels.get("django-run-after")
+        task = task.using(
+            priority=int(labels.get("django-priority", task.priority)),
+            queue_name=labels.get("django-queue"),
+            run_after=datetime.fromisoformat(run_after) if run_after else None,
+        )
+    return TaskResult(
+        task=task,
+        id=id,
+        status=TaskResultStatus.READY,
+        enqueued_at=local(time_of_id(id)),
+        started_at=None,
+        last_attempted_at=None,
+        finished_at=None,
+        args=payload.get("args", []),
+        kwargs=payload.get("kwargs", {}),
+        backend=task.backend,
+        errors=[],
+        worker_ids=[],
+    )
+
+
+def result_of(task: Task[..., Any], id: str, execution: api.Execution) -> TaskResult[..., Any]:
+    def when(message: Any, name: str) -> datetime | None:
+        return local(time_of(getattr(message, name))) if message.HasField(name) else None
+
+    payload = decode(execution.payload, execution.content_type, {})
+    try:
+        result = new_result(task, id, payload, execution.labels)
+    except TypeError:  # The attempt's error explains the problem.
+        result = new_result(task, id, {}, execution.labels)
+    attempts = execution.attempts
+    status = _STATUSES.get(execution.state, TaskResultStatus.FAILED)
+    errors = [
+        error_of(one.error, TimeoutError if one.outcome == api.Attempt.TIMEOUT else Exception)
+        for one in attempts
+        if one.outcome in _FAILURES
+    ]
+    if status == TaskResultStatus.FAILED and not errors:
+        errors = [error_of(f"the execution ended as {api.Execution.State.Name(execution.state)}")]
+    workers = {execution.attempt: execution.worker, **{one.number: one.worker for one in attempts}}
+    update(
+        result,
+        status=status,
+        enqueued_at=result.enqueued_at or when(execution, "create_time"),
+        started_at=when(attempts[0] if attempts else execution, "start_time"),
+        last_attempted_at=when(execution, "start_time"),
+        finished_at=when(execution, "end_time"),
+        errors=errors,
+        worker_ids=[workers.get(number + 1, "") for number in range(execution.attempt)],
+        _return_value=decode(execution.result, execution.result_content_type),
+    )
+    return result
+
+
+def error_of(text: str, fallback: type[Exception] = Exception) -> TaskError:
+    """Reads an attempt's error: a line with the exception's class and message, and then the traceback."""
+    path = text.partition(":")[0]
+    module, _, name = path.rpartition(".")
+    # `TaskError.exception_class` imports the path, so it must name a class that is already loaded.
+    cls = getattr(sys.modules.get(module), "__dict__", {}).get(name)
+    if not (isinstance(cls, type) and issubclass(cls, BaseException)):
+        path = f"{fallback.__module__}.{fallback.__name__}"
+    return TaskError(exception_class_path=path, traceback=text.partition("\n")[2] or text)
+
+
+def update(result: TaskResult[..., Any], **values: Any) -> None:
+    """Changes the frozen result, as Django's own backends do."""
+    for name, value in values.items():
+        object.__setattr__(result, name, value)
+
+
+def local(moment: datetime | None) -> datetime | None:
+    return moment if moment is None or settings.USE_TZ else make_naive(moment)

@@ -1,0 +1,22 @@
+from __future__ import annotations
+
+from datetime import datetime
+
+from django.db import models
+
+
+class UnsentTask(models.Model):
+    """A task that the cluster has not accepted yet. It is stored in the transaction that enqueues it."""
+
+    id: models.CharField[str, str] = models.CharField(primary_key=True, max_length=64)
+    #: The `NAME` in the backend's options.
+    owner: models.CharField[str, str] = models.CharField(max_length=255)
+    job: models.CharField[str, str] = models.CharField(max_length=255)
+    #: A serialized `EnqueueRequest`.
+    request: models.BinaryField[bytes, bytes] = models.BinaryField()
+    tries: models.IntegerField[int, int] = models.IntegerField(default=0)
+    #: When a worker may send the task. Null if the cluster has rejected it as invalid.
+    next_try: models.DateTimeField[datetime | None, datetime | None] = models.DateTimeField(
+        null=True, db_index=True
+    )
+    error: models.TextField[str, str] = models.TextField(default="")
