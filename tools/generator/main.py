@@ -12,6 +12,7 @@ import forms
 import job_fields
 import methods
 import model
+import node
 import python
 import rules
 import swift
@@ -26,6 +27,7 @@ OWNED = (
     "Sources/1-Values/Messages/Generated",
     "Sources/2-Core/StateMachine/Oversight/Access/Generated",
     "proto/python/carillon/api",
+    "proto/node/api",
 )
 BY_HAND = {
     "Sources/0-System/CMessages/include/arena.h",
@@ -71,6 +73,7 @@ def make():
     outputs.update(forms.job_rows(messages))
     outputs.update(assets.assets())
     outputs.update(python.outputs(files))
+    outputs.update(node.outputs(files))
     return outputs
 
 

@@ -1,0 +1,66 @@
+"use strict";
+/** @import { ConsumerRunnerOptions, Delivery, Duration } from "../.." */
+/** @import { Caller } from "../cluster/caller" */
+/** @import { Deliver } from "../types" */
+const { take } = require("../claim");
+const { contentOf } = require("../json");
+const { Service } = require("../service");
+const { describe, quoted, sendable } = require("../text");
+const { toSeconds } = require("../time");
+
+class Reject extends Error {
+  name = "Reject";
+
+  /** @param {{ delay?: Duration, final?: boolean }} options */
+  constructor(reason = "", { delay, final = false } = {}) {
+    super(reason);
+    this.delay = delay === undefined ? undefined : toSeconds(delay, "delay");
+    this.final = Boolean(final);
+    if (this.delay !== undefined && (final || this.delay > 86_400)) {
+      throw new RangeError(`invalid delay ${quoted(delay)}: use up to 24 hours, and omit it with final`);
+    }
+  }
+}
+
+/** @extends {Service<Delivery>} */
+class ConsumerRunner extends Service {
+  /** @type {Map<string, AbortController>} */
+  #running = new Map();
+  #maxTime;
+
+  /** @param {ConsumerRunnerOptions} options */
+  constructor({ handlers = {}, maxTime = 3600, ...options } = {}) {
+    super(options);
+    this.#maxTime = toSeconds(maxTime, "maxTime");
+    for (const [name, handler] of Object.entries(handlers)) this.handler(name, handler);
+  }
+
+  run() {
+    return this.serve(require.resolve("./thread"), { maxTime: this.#maxTime }, (message, caller) => {
+      if (message.kind === "abort") this.#running.get(message.key)?.abort(new DOMException(message.why, "AbortError"));
+      else if (take(message.claim)) void this.#process(message, caller);
+    });
+  }
+
+  /** @param {Deliver} message @param {Caller} caller */
+  async #process({ key, consumer, count, event: raw }, caller) {
+    const controller = new AbortController();
+    this.#running.set(key, controller);
+    const { name, id, offset, time = new Date(0), source, replayed, headers } = raw;
+    let rejection;
+    try {
+      const payload = contentOf(raw.payload, raw.contentType, {});
+      const event = { name, id, offset, time, source, key: raw.key, count: 1, replayed, headers, payload };
+      await this.invoke(consumer, { consumer, event, count, signal: controller.signal });
+    } catch (error) {
+      const { message, details } = describe(error);
+      rejection = { reason: sendable(message, 512) };
+      if (error instanceof Reject) Object.assign(rejection, { delay: error.delay, final: error.final });
+      else if (!controller.signal.aborted) caller.warn(`consumer ${consumer} failed at event ${id}: ${details}`);
+    }
+    this.#running.delete(key);
+    this.post({ kind: "end", consumer, offset, rejection });
+  }
+}
+
+module.exports = { ConsumerRunner, Reject };

@@ -1,0 +1,115 @@
+"use strict";
+/** @import { ServiceOptions, Duration } from ".." */
+const { EventEmitter } = require("node:events");
+const threads = require("node:worker_threads");
+const { Caller } = require("./cluster/caller");
+const { CarillonError } = require("./errors");
+const { quoted } = require("./text");
+const { toSeconds } = require("./time");
+
+const SIGNALS = ["SIGINT", "SIGTERM"];
+
+/**
+ * What a worker and a consumer runner share. Handlers run on the program's own event loop. A background
+ * thread talks to the cluster, so that a handler that blocks the loop loses no lease. See link.js.
+ * @template Input The argument of a handler.
+ */
+class Service extends EventEmitter {
+  /** @type {Map<string, (input: Input) => unknown>} */
+  #handlers = new Map();
+  /** @type {((input: Input, next: () => Promise<unknown>) => unknown)[]} */
+  #hooks = [];
+  /** @type {threads.Worker | undefined} */
+  #thread;
+  /** @type {Promise<unknown> | undefined} */
+  #ended;
+  #settings;
+
+  /** @param {ServiceOptions} options */
+  constructor({ concurrency = 1, drainTime = 30, handleSignals = true, onWarning, ...connection }) {
+    super();
+    if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > 10_000) {
+      throw new RangeError(`concurrency must be from 1 to 10000, not ${quoted(concurrency)}`);
+    }
+    drainTime = toSeconds(drainTime, "drainTime");
+    this.#settings = { concurrency, drainTime, handleSignals, onWarning, connection };
+  }
+
+  /** @param {string} name @param {(input: Input) => unknown} handler */
+  handler(name, handler) {
+    if (!name || typeof name !== "string" || typeof handler !== "function") {
+      throw new TypeError(`invalid handler ${quoted(name)}: pass a name and a function`);
+    }
+    if (this.#handlers.has(name)) throw new Error(`the handler '${name}' is already registered`);
+    if (this.#thread) throw new Error(`register the handler '${name}' before you call run()`);
+    this.#handlers.set(name, handler);
+    return this;
+  }
+
+  /** @param {(input: Input, next: () => Promise<unknown>) => unknown} hook */
+  around(hook) {
+    this.#hooks.push(hook);
+    return this;
+  }
+
+  /** @param {Duration} drainTime */
+  async stop(drainTime = this.#settings.drainTime) {
+    this.post({ kind: "stop", seconds: toSeconds(drainTime, "drainTime") });
+    await this.#ended;
+  }
+
+  /** @protected @param {object} message */
+  post(message) {
+    this.#thread?.postMessage(message);
+  }
+
+  /**
+   * Calls a handler inside the hooks.
+   * @protected
+   * @param {string} name
+   * @param {Input} input
+   * @returns {Promise<unknown>}
+   */
+  async invoke(name, input, depth = 0) {
+    if (depth < this.#hooks.length) return this.#hooks[depth](input, () => this.invoke(name, input, depth + 1));
+    const handler = this.#handlers.get(name);
+    if (!handler) throw new Error(`this worker has no handler '${name}'`);
+    return handler(input);
+  }
+
+  /**
+   * Runs the background thread until it ends.
+   * @protected
+   * @param {string} file
+   * @param {object} data
+   * @param {(message: any, caller: Caller) => void} receive
+   */
+  async serve(file, data, receive) {
+    if (this.#thread) throw new Error("run() has already been called");
+    if (this.#handlers.size === 0) throw new Error("there are no handlers: add one with handler(name, function)");
+    const { concurrency, drainTime, handleSignals, onWarning, connection } = this.#settings;
+    const caller = new Caller({ ...connection, onWarning });
+    const workerData = { ...data, connection, concurrency, drainTime, names: [...this.#handlers.keys()] };
+    // The program's preloaded modules and loaders must not run a second time.
+    const env = { ...process.env, NODE_OPTIONS: "" };
+    const thread = (this.#thread = new threads.Worker(file, { workerData, env, execArgv: [] }));
+    let failure;
+    thread.on("error", (error) => (failure = error));
+    thread.on("message", (message) => {
+      if (message.kind === "ping") this.post({ kind: "pong" });
+      else if (message.kind === "warning") caller.warn(message.text);
+      else if (message.kind === "refused") failure = new CarillonError(message.code, message.text, message);
+      else receive(message, caller);
+    });
+    let signalCount = 0;
+    const onSignal = () => void this.stop(signalCount++ > 0 ? 0 : undefined);
+    if (handleSignals) for (const name of SIGNALS) process.on(name, onSignal);
+    await (this.#ended = new Promise((resolve) => thread.on("exit", resolve)));
+    for (const name of SIGNALS) process.off(name, onSignal);
+    this.#thread = undefined;
+    caller.close();
+    if (failure) throw failure;
+  }
+}
+
+module.exports = { Service };

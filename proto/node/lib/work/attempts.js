@@ -1,0 +1,165 @@
+"use strict";
+/** @import { CarillonError } from "../errors" */
+/** @import { FromHandler, Report, ToHandler } from "../types" */
+/** @import { Attempt } from "./attempt" */
+const { take } = require("../claim");
+const { failure, isLeaseOver, isTemporary, reduced } = require("./reports");
+
+/** This many handlers may keep running after their attempts have ended. Each further one occupies a slot. */
+const MAX_ABANDONED = 64;
+const MAX_UNANSWERED = 1024;
+
+/** Takes each attempt from its start to the answer to its report. It has no clock and does no I/O. */
+class Attempts {
+  /** The leases whose reports have not been answered, by token. @type {Map<string, Attempt>} */
+  held = new Map();
+  /** The attempts whose handlers are awaited, even if the lease is lost. @type {Map<string, Attempt>} */
+  running = new Map();
+  /** The attempts that have a change to send. @type {Set<Attempt>} */
+  outbox = new Set();
+  sequence = 0;
+  /** @type {Map<number, Attempt>} */
+  #unanswered = new Map();
+  /** An attempt occupies a slot until its handler has returned and its log is sent. */
+  #busy = new Set();
+  #abandoned = new Set();
+
+  /** @param {(message: ToHandler) => void} post @param {(text: string) => void} warn */
+  constructor(post, warn) {
+    this.post = post;
+    this.warn = warn;
+  }
+
+  get usedSlots() {
+    if (this.#unanswered.size >= MAX_UNANSWERED) return Infinity;
+    return this.#busy.size + Math.max(0, this.#abandoned.size - MAX_ABANDONED);
+  }
+
+  /** @param {Attempt} attempt */
+  add(attempt) {
+    this.held.set(attempt.id.token, attempt);
+    this.running.set(attempt.id.token, attempt);
+    this.#busy.add(attempt);
+  }
+
+  /** @param {FromHandler} message @param {number} now */
+  receive(message, now) {
+    if (message.kind === "end") this.#abandoned.delete(message.token);
+    const attempt = this.running.get(message.token);
+    if (!attempt) return;
+    attempt.activityTime = now;
+    if (message.kind === "log") attempt.log.write(message.text, message.stream);
+    if (message.kind === "progress") attempt.progress = message.progress;
+    if (message.kind === "end") this.#conclude(attempt, attempt.stop ?? attempt.log.failure ?? message.report, now);
+  }
+
+  /**
+   * Returns the lease without using a retry, unless its handler has started.
+   * @param {Attempt} attempt @param {string} why @param {number} now
+   */
+  handBack(attempt, why, now) {
+    if (!take(attempt.claim)) return;
+    this.post({ kind: "abort", token: attempt.id.token, why });
+    this.#conclude(attempt, failure("INTERRUPTED", why, "NOT_STARTED"), now);
+  }
+
+  /**
+   * Asks the handler to stop. Only the first cause is reported.
+   * @param {Attempt} attempt @param {Report} stop @param {number} now
+   */
+  interrupt(attempt, stop, now, grace = attempt.lease.killGrace ?? 0) {
+    attempt.abandonTime = Math.min(attempt.abandonTime, now + grace);
+    const why = stop.fail?.error || "cancelled";
+    if (!attempt.end && stop.fail?.outcome === "INTERRUPTED") this.handBack(attempt, why, now);
+    if (attempt.stop || attempt.end) return;
+    attempt.stop = stop;
+    this.post({ kind: "abort", token: attempt.id.token, why });
+    if (take(attempt.claim)) this.#conclude(attempt, stop, now);
+  }
+
+  /** Drops an attempt whose lease is lost, without a report. @param {Attempt} attempt @param {number} now */
+  drop(attempt, now) {
+    this.held.delete(attempt.id.token);
+    this.outbox.delete(attempt);
+    if (attempt.change) this.#unanswered.delete(attempt.change.sequence);
+    if (attempt.end) return void this.#busy.delete(attempt);
+    this.warn(`lost the lease of execution ${attempt.id.execution}; asking its handler to stop`);
+    this.interrupt(attempt, failure("LOST", "the lease was lost"), now);
+  }
+
+  /** @param {Attempt} attempt */
+  resend(attempt) {
+    attempt.retryTime = Infinity;
+    if (attempt.change) this.outbox.add(attempt);
+  }
+
+  /** @param {number} now */
+  tick(now) {
+    for (const attempt of this.running.values()) {
+      if (!attempt.stop || now < attempt.abandonTime) continue;
+      this.#abandoned.add(attempt.id.token);
+      this.warn(
+        `the handler of execution ${attempt.id.execution} (${attempt.lease.job}) ignored context.signal and is ` +
+          `still running, although its attempt has ended: ${attempt.stop.fail?.error}`,
+      );
+      this.#conclude(attempt, attempt.stop, now);
+    }
+    for (const attempt of this.held.values()) {
+      if (now >= attempt.retryTime) this.resend(attempt);
+      this.#advance(attempt);
+    }
+  }
+
+  /** @param {number} sequence @param {CarillonError | undefined} error @param {number} now */
+  answered(sequence, error, now) {
+    const attempt = this.#unanswered.get(sequence);
+    if (!attempt?.change) return;
+    const { log, progress } = attempt.change;
+    if (error && isLeaseOver(error)) return this.drop(attempt, now);
+    // A cluster with full disks accepts final reports but not logs.
+    if (error && isTemporary(error) && !(log && error.reason === "DISK_FULL")) {
+      attempt.retryTime = now + (error.retryAfter || 0.2);
+      return;
+    }
+    this.#unanswered.delete(sequence);
+    attempt.change = undefined;
+    if (log) attempt.log.answered(log, !error);
+    if (attempt.end && !log && !progress) {
+      const next = error && reduced(attempt.end, error);
+      if (!next) return this.drop(attempt, now);
+      attempt.end = next;
+      this.#announce(attempt, next);
+    }
+    // A partly filled chunk waits for the next tick.
+    if (attempt.end || attempt.log.backlog > 1) this.#advance(attempt);
+  }
+
+  /** @param {Attempt} attempt @param {Report} end @param {number} now */
+  #conclude(attempt, end, now) {
+    attempt.end = end;
+    attempt.duration = now - attempt.startTime;
+    attempt.log.close();
+    this.running.delete(attempt.id.token);
+    this.#announce(attempt, end);
+    if (this.held.has(attempt.id.token)) this.#advance(attempt);
+    else this.#busy.delete(attempt);
+  }
+
+  /** @param {Attempt} attempt @param {Report} report */
+  #announce({ lease: { execution, job, attempt } }, { fail: { outcome, error = "", reason = "" } = {} }) {
+    if (reason === "REFUSED" || (outcome !== "FAILED" && outcome !== "TIMEOUT")) return;
+    this.post({ kind: "failed", failure: { execution, job, attempt, outcome, error, reason } });
+  }
+
+  /** @param {Attempt} attempt */
+  #advance(attempt) {
+    const change = !attempt.change && attempt.nextChange();
+    if (!change) return;
+    if (change.complete || change.fail) this.#busy.delete(attempt);
+    attempt.change = { ...change, sequence: ++this.sequence };
+    this.#unanswered.set(this.sequence, attempt);
+    this.outbox.add(attempt);
+  }
+}
+
+module.exports = { Attempts };

@@ -1,0 +1,115 @@
+"use strict";
+/** @import * as api from "../../api" */
+/** @import { Masker } from "../masking/masker" */
+/** @import { Report } from "../types" */
+const { isUint8Array } = require("node:util").types;
+const { rejectUnknown } = require("../errors");
+const { stringify } = require("../json");
+const { encode } = require("../protobuf/encode");
+const { describe, quoted, sendable } = require("../text");
+const { failure } = require("./reports");
+
+const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
+const MAX_ITEMS = 1000;
+const MAX_REPORT_BYTES = (4 << 20) - 1024;
+const ITEM_OVERHEAD_BYTES = 5;
+
+/** Collects what a handler asks for, and builds its report. Values are encoded at once, as they may change. */
+class Outcome {
+  /** @type {api.FailInput} */
+  next = {};
+  /** @type {{ events: any[], enqueues: any[] }} */
+  #items = { events: [], enqueues: [] };
+  #size = 0;
+  #hasEnded = false;
+
+  /** @param {Masker} masker @param {number} maxResultBytes */
+  constructor(masker, maxResultBytes) {
+    this.masker = masker;
+    this.maxResultBytes = maxResultBytes || 1 << 20;
+  }
+
+  /** @param {string} name @param {unknown} value @param {{ key?: string, notBefore?: Date }} options */
+  emit(name, value, { key = "", notBefore, ...rest }) {
+    rejectUnknown(rest);
+    if (typeof name !== "string" || !EVENT_NAME.test(this.masker.secrets(name))) {
+      const advice = "use letters, digits, '_' and '-', separated by dots or colons";
+      throw new TypeError(`invalid event name ${quoted(name)}: ${advice}`);
+    }
+    const [payload, contentType] = this.#content(value, `the payload of ${name}`);
+    const event = { name, payload, contentType, key: this.masker.secrets(String(key)), notBefore };
+    this.#add("events", encode("EventDraft", event));
+  }
+
+  /** @param {api.EnqueueRequestInput} request */
+  enqueue(request) {
+    // Masking would give the follow-up another value than the one that was sent. Names are not free text.
+    this.#rejectSecrets(encode("EnqueueRequest", { ...request, job: "", queue: "" }), "the follow-up");
+    this.#add("enqueues", encode("EnqueueRequest", request));
+  }
+
+  /** @param {api.Hold_Scope} scope @param {string} name @param {number} span */
+  hold(scope, name, span) {
+    this.next = { hold: { scope, name: sendable(this.masker.secrets(name), 4096), span } };
+  }
+
+  /** @param {unknown} value @returns {Report} */
+  returned(value) {
+    this.#hasEnded = true;
+    // The handler has done its work, which a retry would repeat.
+    const reject = (/** @type {string} */ error, reason = "RESULT_TOO_LARGE") =>
+      failure("FAILED", this.masker.text(error), reason, { final: true });
+    if (this.next.snooze || this.next.hold) return this.#snoozed();
+    try {
+      const [result, contentType] = this.#content(value, "the result");
+      const size = result?.length ?? 0;
+      if (size > this.maxResultBytes) {
+        return reject(`the result is ${size} bytes, which exceeds the limit of ${this.maxResultBytes} bytes`);
+      }
+      if (size + this.#size > MAX_REPORT_BYTES) {
+        return reject("the result, the events and the follow-ups exceed the combined limit of 4 MiB");
+      }
+      return { complete: { result, contentType, ...this.#items } };
+    } catch (error) {
+      return reject(describe(error).message, "HANDLER_OUTPUT");
+    }
+  }
+
+  /** @param {string} error */
+  threw(error) {
+    this.#hasEnded = true;
+    if (this.next.snooze || this.next.hold) return this.#snoozed();
+    return failure("FAILED", this.masker.text(error), "", this.next);
+  }
+
+  #snoozed() {
+    return failure("SNOOZED", "the handler asked to be run again later", "SNOOZED", this.next);
+  }
+
+  /** @param {unknown} value @param {string} what @returns {[Uint8Array | undefined, string]} */
+  #content(value, what) {
+    if (value === undefined) return [undefined, ""];
+    if (!isUint8Array(value)) return [Buffer.from(this.masker.json(stringify(value, what))), ""];
+    this.#rejectSecrets(value, what);
+    return [value, "application/octet-stream"];
+  }
+
+  /** @param {Uint8Array} bytes @param {string} what */
+  #rejectSecrets(bytes, what) {
+    if (!this.masker.hasSecret(bytes)) return;
+    throw new Error(`${what} contains a secret: pass its name instead, and add it to the "secrets" of the reading job`);
+  }
+
+  /** @param {"events" | "enqueues"} kind @param {Uint8Array} item */
+  #add(kind, item) {
+    if (this.#hasEnded) throw new Error("the attempt has ended: call emit and enqueue before the handler returns");
+    const size = this.#size + item.length + ITEM_OVERHEAD_BYTES;
+    if (this.#items[kind].length >= MAX_ITEMS || size > MAX_REPORT_BYTES) {
+      throw new RangeError(`an attempt is limited to ${MAX_ITEMS} events, ${MAX_ITEMS} follow-ups, and 4 MiB in total`);
+    }
+    this.#size = size;
+    this.#items[kind].push(item);
+  }
+}
+
+module.exports = { Outcome };

@@ -1,0 +1,89 @@
+"use strict";
+// A worker's background thread, which gives the session its clock and its stream.
+const { workerData } = require("node:worker_threads");
+const { QUIET_OUTAGE } = require("../cluster/caller");
+const { CarillonError } = require("../errors");
+const { Link } = require("../link");
+const { decode } = require("../protobuf/decode");
+const { encode } = require("../protobuf/encode");
+const { backoff, now, sleep } = require("../time");
+const { Attempts } = require("./attempts");
+const { Session } = require("./session");
+
+const TICK_SECONDS = 0.05;
+const GOODBYE_SECONDS = 2;
+const REFUSALS = ["UNAUTHENTICATED", "PERMISSION_DENIED", "INVALID_ARGUMENT", "OUT_OF_RANGE", "UNIMPLEMENTED"];
+
+const link = new Link();
+const { caller, port } = link;
+const attempts = new Attempts((message) => port.postMessage(message), caller.warn);
+const handlers = workerData.names.map((/** @type {string} */ name) => ({ name, module: workerData.module }));
+const session = new Session({ ...workerData.hello, capacity: workerData.concurrency, handlers }, attempts);
+
+/** @type {ReturnType<typeof caller.open> | undefined} */
+let call;
+let address = "";
+let isLeaving = false;
+
+function flush() {
+  while (call && !isLeaving && !call.stream.writableNeedDrain) {
+    const request = session.next(now());
+    if (!request) return;
+    call.send(encode("WorkRequest", request));
+  }
+}
+
+/** Keeps a stream open. Throws if the cluster refuses a worker that has never been connected. */
+async function connect() {
+  let [hasConnected, failures, outageTime] = [false, 0, Infinity];
+  const receive = (/** @type {Buffer} */ bytes) => {
+    if (isLeaving) return;
+    const response = decode("WorkResponse", bytes, true);
+    session.receive(response, now(), Date.now() / 1000);
+    flush();
+    if (!response.beat) return;
+    if (!hasConnected) port.postMessage({ kind: "ready" });
+    [hasConnected, failures, outageTime] = [true, 0, Infinity];
+  };
+  while (!isLeaving) {
+    address = caller.members.preferred;
+    call = caller.open(address, "Work", receive);
+    call.stream.on("drain", flush);
+    call.send(encode("WorkRequest", session.hello(now())));
+    const error = (await call.ended) ?? new CarillonError("UNAVAILABLE", `${address} ended the stream`);
+    call = undefined;
+    if (isLeaving) return;
+    if (!hasConnected && REFUSALS.includes(error.code)) throw error;
+    caller.members.avoid(address);
+    outageTime = Math.min(outageTime, now());
+    if (now() > outageTime + QUIET_OUTAGE) caller.warn(`waiting for the cluster: ${error.message}`);
+    await sleep(Math.max(session.closed(error, now()), backoff(failures++)));
+  }
+}
+
+/** Advances the session's time until the worker has drained, and then closes the session. */
+async function keepTime() {
+  for (let workTime = now(); ; await sleep(TICK_SECONDS)) {
+    session.tick(now(), link.isBlocked);
+    if (session.isSilent(now()) || caller.members.shouldLeave(address)) {
+      call?.cancel(new CarillonError("UNAVAILABLE", `no response from ${address}`));
+    }
+    flush();
+    if (attempts.running.size > 0 || session.stopTime === Infinity) workTime = now();
+    else if (session.isIdle(now()) || now() >= Math.max(session.stopTime, workTime) + GOODBYE_SECONDS) break;
+  }
+  isLeaving = true;
+  const unconfirmed = attempts.held.size;
+  if (unconfirmed > 0) caller.warn(`the cluster has not confirmed the results of ${unconfirmed} attempts`);
+  if (!session.isOpen) return;
+  // The cluster ends the stream when it has closed the session.
+  call?.send(encode("WorkRequest", { goodbye: { reason: "drained" } }));
+  await sleep(GOODBYE_SECONDS);
+}
+
+port.on("message", (message) => {
+  if (message.kind === "stop") session.stop(message.seconds, now());
+  else if (message.token) attempts.receive(message, now());
+  flush();
+});
+void link.exitAfter(Promise.race([connect(), keepTime()]));

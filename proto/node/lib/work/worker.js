@@ -1,0 +1,84 @@
+"use strict";
+/** @import { Context, WorkerOptions } from "../.." */
+/** @import { Caller } from "../cluster/caller" */
+/** @import { Start, ToHandler } from "../types" */
+const { hostname } = require("node:os");
+const { version } = require("../../package.json");
+const { take } = require("../claim");
+const { Masker } = require("../masking/masker");
+const { Service } = require("../service");
+const { describe } = require("../text");
+const { capture, captured } = require("./capture");
+const { makeContext } = require("./context");
+const { fetchSecrets, readInputs } = require("./inputs");
+const { Outcome } = require("./outcome");
+const { Output } = require("./output");
+const { failure } = require("./reports");
+
+/** @extends {Service<Context>} */
+class Worker extends Service {
+  /** @type {Map<string, AbortController>} */
+  #running = new Map();
+  #description;
+  #capturesOutput;
+
+  /** @param {WorkerOptions} options */
+  constructor({ handlers = {}, name, queues, labels, module, captureOutput = true, ...options } = {}) {
+    super(options);
+    const host = hostname();
+    name ??= `${host}-${process.pid}`;
+    const hello = { name, version, host, process: process.pid, queues, labels: { host, ...labels } };
+    this.#description = { hello, module };
+    this.#capturesOutput = captureOutput;
+    for (const [key, handler] of Object.entries(handlers)) this.handler(key, /** @type {any} */ (handler));
+  }
+
+  async run() {
+    if (this.#capturesOutput) capture();
+    await this.serve(require.resolve("./thread"), this.#description, (/** @type {ToHandler} */ message, caller) => {
+      if (message.kind === "start") void this.#start(message, caller);
+      if (message.kind === "abort") this.#running.get(message.token)?.abort(new DOMException(message.why, "AbortError"));
+      if (message.kind === "failed") this.emit("failed", message.failure);
+      if (message.kind === "ready") this.emit("ready");
+    });
+  }
+
+  /** @param {Start} start @param {Caller} caller */
+  async #start(start, caller) {
+    const [{ token }, controller] = [start.lease, new AbortController()];
+    this.#running.set(token, controller);
+    const report = await this.#perform(start, caller, controller.signal).catch((error) =>
+      failure("FAILED", `cannot start the handler: ${describe(error).message}`, "NOT_STARTED"),
+    );
+    this.#running.delete(token);
+    if (report) this.post({ kind: "end", token, report });
+  }
+
+  /**
+   * Returns the attempt's report, or nothing if the lease was handed back before the handler could start.
+   * @param {Start} start @param {Caller} caller @param {AbortSignal} signal
+   */
+  async #perform(start, caller, signal) {
+    const { lease, claim } = start;
+    const secrets = await fetchSecrets(start, caller, signal);
+    const inputs = await readInputs(start, caller, signal);
+    const masker = new Masker(secrets.values(), lease.masking);
+    const output = new Output(lease, masker, (message) => this.post(message));
+    const outcome = new Outcome(masker, lease.maxResultBytes);
+    const host = lease.host || this.#description.hello.labels.host;
+    const context = { ...inputs, host, signal, ...makeContext(secrets, output, outcome) };
+    if (!take(claim)) return undefined;
+    try {
+      const invoke = () => this.invoke(lease.handler, context);
+      return outcome.returned(await (this.#capturesOutput ? captured.run(output, invoke) : invoke()));
+    } catch (error) {
+      const { message, details } = describe(error);
+      output.write(`${details}\n`, "STDERR");
+      return outcome.threw(message);
+    } finally {
+      output.close(signal.aborted);
+    }
+  }
+}
+
+module.exports = { Worker };
