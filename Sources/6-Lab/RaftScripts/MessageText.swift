@@ -1,10 +1,6 @@
 import Raft
 
 /// Formats Raft messages for the output of scripts.
-extension Message {
-  var text: String { "\(from) → \(to)  term \(term)  \(body.text)" }
-}
-
 extension Message.Body {
   var text: String {
     switch self {

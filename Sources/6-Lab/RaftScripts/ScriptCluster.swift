@@ -135,3 +135,8 @@ package final class ScriptCluster {
     now = max(now, end)
   }
 }
+
+extension RaftMutations {
+  /// A restart loses the node's vote (section 3.8). This is a bug in the disk, not in the core.
+  package static let forgetsVote = RaftMutations(rawValue: 1 << 31)
+}
