@@ -78,7 +78,6 @@ struct Signature<Returned(Parameters...)> {
     return function(LIST_##count(ARGUMENT, name));                                   \
   }
 
-FORWARD(rocksdb_approximate_sizes, 8)
 FORWARD(rocksdb_block_based_options_create, 0)
 FORWARD(rocksdb_block_based_options_destroy, 1)
 FORWARD(rocksdb_block_based_options_set_block_cache, 2)
@@ -102,7 +101,6 @@ FORWARD(rocksdb_compactoptions_create, 0)
 FORWARD(rocksdb_compactoptions_destroy, 1)
 FORWARD(rocksdb_compactoptions_set_bottommost_level_compaction, 2)
 FORWARD(rocksdb_create_iterator, 2)
-FORWARD(rocksdb_delete_file_in_range, 6)
 FORWARD(rocksdb_disable_manual_compaction, 1)
 FORWARD(rocksdb_enable_manual_compaction, 1)
 FORWARD(rocksdb_envoptions_create, 0)

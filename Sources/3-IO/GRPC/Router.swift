@@ -38,9 +38,6 @@ public struct Router {
 
   public init() {}
 
-  /// Every path served, in the order of registration.
-  public var paths: [String] { routes.map(\.path) }
-
   /// Serves a unary or a server-streaming method: `handler` gets the complete request. `path` is
   /// `/package.Service/Method` and must not be registered yet.
   public mutating func unary(_ path: String, _ handler: @escaping UnaryHandler) {

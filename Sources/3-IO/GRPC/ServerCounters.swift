@@ -1,5 +1,5 @@
 /// Counters of a server, which never reset. Each kind of abuse is counted under its own name.
-public struct ServerCounters: Sendable, Hashable {
+public struct ServerCounters: Sendable {
   public var connectionsAccepted: UInt64 = 0
   /// Connections that were closed immediately, either during a drain or because
   /// `ServerOptions.maxConnections` was reached and none was idle.
@@ -16,10 +16,4 @@ public struct ServerCounters: Sendable, Hashable {
   public var ended: [(budget: String, count: UInt64)] = []
 
   public init() {}
-
-  public static func == (left: ServerCounters, right: ServerCounters) -> Bool {
-    left.connectionsAccepted == right.connectionsAccepted
-      && left.callsStarted == right.callsStarted && left.callsRunning == right.callsRunning
-  }
-  public func hash(into hasher: inout Hasher) { hasher.combine(callsStarted) }
 }

@@ -75,7 +75,6 @@ extension Connection {
   public final var finalGoAway: Monotonic? {
     if case .final(let time) = drain { time } else { nil }
   }
-  public final var isDraining: Bool { drain != .none }
 
   final func submitPing(_ mark: UInt8) {
     let data: [UInt8] = [mark, 0, 0, 0, 0, 0, 0, 0]

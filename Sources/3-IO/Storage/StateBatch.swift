@@ -33,11 +33,6 @@ public struct StateBatch: Sendable {
     add(.deleteRange, lower, upper)
   }
 
-  public mutating func removeAll() {
-    arena.removeAll(keepingCapacity: true)
-    rows.removeAll(keepingCapacity: true)
-  }
-
   // This is generic because converting to slices would add reference counting for each key and
   // value.
   private mutating func add(

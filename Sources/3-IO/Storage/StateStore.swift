@@ -336,23 +336,8 @@ public import Units
     try Failpoint.hit(.checkpointLinked, directory)
   }
 
-  /// Drops the files that lie entirely within `lower ..< upper`. Rows at the edges remain, so also
-  /// write a range deletion. Flush that deletion first, because the files are deleted immediately
-  /// and a crash does not bring them back.
-  public func deleteFilesInRange(from lower: Bytes, to upper: Bytes) throws(StorageError) {
-    var text: Rocks.ErrorText?
-    unsafe withChars(lower) { lower, lowerCount in
-      unsafe withChars(upper) { upper, upperCount in
-        unsafe rocksdb_delete_file_in_range(
-          database, lower, lowerCount, upper, upperCount, &text)
-      }
-    }
-    unsafe try Rocks.check(text, "cannot delete files of the state in", directory)
-  }
-
   /// Compacts the files of `lower ..< upper` and drops deleted rows. It blocks until that is done,
-  /// so do not call it on the writing thread. `deleteFilesInRange` does not drop files that were
-  /// never compacted.
+  /// so do not call it on the writing thread.
   public func compact(from lower: Bytes, to upper: Bytes) {
     let options = unsafe rocksdb_compactoptions_create()
     defer { unsafe rocksdb_compactoptions_destroy(options) }
@@ -365,26 +350,6 @@ public import Units
         unsafe rocksdb_compact_range_opt(database, options, lower, lowerCount, upper, upperCount)
       }
     }
-  }
-
-  /// Returns the approximate size on disk of the keys in `lower ..< upper`, excluding data that is
-  /// only in memory.
-  public func approximateSize(from lower: Bytes, to upper: Bytes) throws(StorageError) -> ByteCount
-  {
-    var text: Rocks.ErrorText?
-    var size: UInt64 = 0
-    unsafe withChars(lower) { lower, lowerCount in
-      unsafe withChars(upper) { upper, upperCount in
-        var starts: UnsafePointer<CChar>? = unsafe lower
-        var ends: UnsafePointer<CChar>? = unsafe upper
-        var startCount = lowerCount
-        var endCount = upperCount
-        unsafe rocksdb_approximate_sizes(
-          database, 1, &starts, &startCount, &ends, &endCount, &size, &text)
-      }
-    }
-    unsafe try Rocks.check(text, "cannot determine the size of the state in", directory)
-    return ByteCount(size)
   }
 
   /// The maximum disk space that one background compaction may need until it is done: either all of

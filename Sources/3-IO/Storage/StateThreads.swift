@@ -131,21 +131,6 @@ public final class StateThreads: Sendable {
     }
   }
 
-  /// Drops the files in a range, after all earlier writes. The deletion of the range must already
-  /// be flushed.
-  public func deleteFilesInRange(
-    from lower: Bytes, to upper: Bytes, completion: @escaping Completion<Void>
-  ) {
-    runOnWriter(completion) { [store] () throws(StorageError) in
-      try store.store.deleteFilesInRange(from: lower, to: upper)
-    }
-  }
-
-  /// Reports the total size of the live table files, as RocksDB counts it. Runs on a reader thread.
-  public func size(completion: @escaping Completion<ByteCount>) {
-    read(completion) { [store] in store.store.size }
-  }
-
   /// Compacts the files of `lower ..< upper` on a slow thread, which it occupies for a long time.
   public func compact(
     from lower: Bytes, to upper: Bytes, completion: @escaping Completion<Void>

@@ -26,7 +26,3 @@ extension ClusterCommand {
     await cluster.close()
   }
 }
-
-extension ExpressibleByArgument where Self: CaseIterable & RawRepresentable, RawValue == String {
-  static var choices: String { allCases.map(\.rawValue).joined(separator: ", ") }
-}

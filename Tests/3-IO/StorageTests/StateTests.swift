@@ -95,27 +95,6 @@ func key(_ number: Int) -> Bytes {
     #expect(try store.scan(StateScan(lower: [], upper: [1])).rows.count == 1)
   }
 
-  @Test func filesOfARangeAreDeletedAtOnce() throws {
-    let scratch = try Scratch()
-    let store = try StateStore(directory: scratch.path + "/db")
-    var random = SeededGenerator(seed: 4)
-    for part in 0..<2 {
-      var batch = StateBatch()
-      for number in part * 1_000..<part * 1_000 + 1_000 {
-        batch.put(key(number), (0..<100).map { _ in UInt8(truncatingIfNeeded: random.next()) })
-      }
-      try store.write(batch)
-      try store.flush()
-      store.compact(from: key(part * 1_000), to: key(part * 1_000 + 1_000))
-    }
-    let before = try store.approximateSize(from: key(0), to: key(2_000))
-    #expect(before > ByteCount(150_000))
-    try store.deleteFilesInRange(from: key(0), to: key(1_000))
-    #expect(try store.get(key(10)) == nil)
-    #expect(try store.get(key(1_010)) != nil)
-    #expect(try store.approximateSize(from: key(0), to: key(2_000)) < before)
-  }
-
   @Test func openStoreIsLocked() throws {
     let scratch = try Scratch()
     let store = try StateStore(directory: scratch.path + "/db")

@@ -7,8 +7,6 @@ struct Inflight: Sendable {
   private var window: Deque<(last: LogIndex, bytes: UInt64)> = []
   private(set) var bytes: UInt64 = 0
 
-  var count: Int { window.count }
-
   func isFull(_ limits: Limits) -> Bool {
     window.count >= limits.inflightMessages || bytes >= limits.inflightBytes.rawValue
   }

@@ -46,8 +46,6 @@ struct LeaderClock: Sendable {
     samples.contains { $0.node == voter && $0.uncertainty <= tolerance }
   }
 
-  mutating func removeAll() { self = LeaderClock() }
-
   /// The result of comparing the clocks.
   struct Reading: Hashable, Sendable {
     /// The time to stamp entries with.

@@ -95,9 +95,8 @@ extension HTML {
   }
 
   /// Renders the next scheduled time, with a badge if that run will be skipped.
-  static func nextRun(_ due: Instant?, zone: String = "", isSkipped: Bool) -> HTML {
-    isSkipped
-      ? "\(time(due, zone: zone)) \(Badge.html("SKIPPED", .warning))" : time(due, zone: zone)
+  static func nextRun(_ due: Instant?, isSkipped: Bool) -> HTML {
+    isSkipped ? "\(time(due)) \(Badge.html("SKIPPED", .warning))" : time(due)
   }
 
   static func duration(_ duration: TimeSpan?) -> HTML { text(duration?.brief ?? "") }

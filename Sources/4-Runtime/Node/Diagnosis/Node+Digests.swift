@@ -166,7 +166,4 @@ extension Node {
       "the voters' states have diverged and no majority agrees; writes are stopped",
       metadata: ["entry": "\(index)", "digests": "\(digests)"])
   }
-
-  /// Whether the voters' states differ so that no majority agrees.
-  public var isDisputed: Bool { replicaBox?.status.isDisputed ?? false }
 }

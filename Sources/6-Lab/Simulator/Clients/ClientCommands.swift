@@ -44,12 +44,10 @@ enum ClientCommands {
       .setZones, "zones", ZonesCommand(bundle: bundle.encoded, replaces: .zero).encoded())
   }
 
-  static func createSchedule(
-    job: String, every cron: String, overlap: Schedule.Overlap = .allow
-  ) -> Command {
+  static func createSchedule(job: String, every cron: String) -> Command {
     var schedule = Schedule(name: "every", job: job)
     schedule.timing = .cron(cron)
-    schedule.overlap = overlap
+    schedule.overlap = .allow
     return keyed(
       .createSchedule, "schedule of \(job)", CreateScheduleRequest(schedule: schedule).encoded())
   }

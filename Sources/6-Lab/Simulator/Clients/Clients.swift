@@ -33,11 +33,6 @@ struct Clients {
   /// The executions that workers have started and that must never start again.
   var startedOnce: Set<RecordID> = []
   var opens = 0
-  var pushed = 0
-  var renewalsConfirmed = 0
-  /// The number of leases that a worker lost after receiving them, and that were therefore
-  /// returned.
-  var dropped = 0
   /// Renewals in progress, by number: the worker, the session, the send time, and the newest term
   /// that had a leader at that time.
   var renewals: [UInt64: (Int, RecordID, Monotonic, Term)] = [:]

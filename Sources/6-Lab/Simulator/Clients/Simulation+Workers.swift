@@ -237,7 +237,6 @@ extension Simulation {
     }
     guard isConfirmed, clients.workers[number].session == session else { return }
     clients.workers[number].confirmed = max(clients.workers[number].confirmed, sent)
-    clients.renewalsConfirmed += 1
   }
 
   private func end(_ lease: Worker.HeldLease, of number: Int) {
@@ -327,7 +326,6 @@ extension Simulation {
   }
 
   func push(_ session: RecordID, _ bytes: Bytes, _ grant: UInt64, from index: Int) {
-    clients.pushed += 1
     sendToWorker(session, .lease(bytes, grant: grant), from: index)
   }
 
@@ -373,10 +371,7 @@ extension Simulation {
       .grant(execution: execution, token: token, attempt: attempt), process: process(number),
       at: timestamp)
     // Sometimes a worker loses a lease that it was given, and shows this by not listing it.
-    if !isHealed, random.clients.happens(mix.drops) {
-      clients.dropped += 1
-      return
-    }
+    if !isHealed, random.clients.happens(mix.drops) { return }
     // Apart from the jobs of flows, only the job of `restrictWork` has no retries.
     let isOfRun = lease.job.hasPrefix(RunJobs.prefix)
     if lease.maxAttempts == 1, !isOfRun, !clients.startedOnce.insert(execution).inserted {

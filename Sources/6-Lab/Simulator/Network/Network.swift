@@ -26,8 +26,6 @@ struct Network {
   /// Old messages that are kept to be delivered again.
   var kept: [(nodeIndex: Int, message: Message, payloads: [Bytes])] = []
 
-  var isWhole: Bool { blocked.allSatisfy { $0 == 0 } }
-
   func isBlocked(_ from: Int, _ to: Int) -> Bool { blocked[from] & 1 << UInt16(to) != 0 }
 
   /// Whether the link drops messages at this moment, because it is blocked or flapping.

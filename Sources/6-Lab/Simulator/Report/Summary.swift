@@ -15,11 +15,6 @@ public struct Summary: Sendable {
     for index in coverage.indices { coverage[index] += outcome.coverage[index] }
   }
 
-  /// The kinds of faults that never happened.
-  public var missing: FaultKinds {
-    FaultKinds(FaultKind.allCases.filter { coverage[$0.rawValue] == 0 })
-  }
-
   /// Returns a readable summary. `processor` is the CPU time that the runs took.
   public func text(processor: Duration) -> String {
     let hundredths =

@@ -70,14 +70,6 @@ public enum AttemptOutcome: UInt8, Hashable, Sendable, CaseIterable {
     case .snoozed: "SNOOZED"
     }
   }
-
-  /// Whether this outcome uses up one of the execution's attempts.
-  var counts: Bool {
-    switch self {
-    case .failed, .timeout, .completed, .cancelled: true
-    case .none, .lost, .memory, .interrupted, .snoozed: false
-    }
-  }
 }
 
 /// What ended an attempt. It distinguishes a worker's late report from a repeat of the report that

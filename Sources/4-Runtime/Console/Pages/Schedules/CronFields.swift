@@ -5,7 +5,7 @@ import Units
 enum CronFields {
   /// Returns the two fields. An empty zone is filled with the page's zone, or means UTC without
   /// JavaScript.
-  static func fields(cron: String = "", zone: String = "", isRequired: Bool = false) -> [Field] {
+  static func fields(cron: String, zone: String) -> [Field] {
     let expression = Field(
       "cron", "Cron expression", .cron, cron,
       hint: """
@@ -13,16 +13,9 @@ enum CronFields {
         an interval such as @every 90m.
         """)
     return [
-      isRequired ? expression.required : expression,
+      expression,
       Field("zone", "Time zone", .text, zone, hint: "Default: UTC.").suggesting("zones"),
     ]
-  }
-
-  static func preview(_ values: FormValues, _ visit: RequestContext) async throws -> HTML {
-    guard !values.text("cron").isEmpty else { return "" }
-    var schedule = Schedule(zone: values.text("zone"))
-    schedule.timing = .cron(values.text("cron"))
-    return try await preview(of: schedule, visit)
   }
 
   static func preview(of schedule: Schedule, _ visit: RequestContext) async throws -> HTML {
