@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The contents of `Job.import_record`: the line that the job came from, and a hash of each
 /// imported value. Hashes keep the record small and free of passwords.

@@ -1,5 +1,4 @@
 public import Messages
-import Units
 
 /// Hides the passwords in the settings of jobs, where the name of a value can mark it as a password.
 extension Masker {

@@ -1,5 +1,4 @@
 import JSONSchema
-import Units
 
 /// Regular expressions whose matches are hidden.
 public struct MaskingRules: Hashable, Sendable {

@@ -1,5 +1,3 @@
-import Units
-
 /// Applies the masking rules to each complete line. A line longer than `window` is scanned in
 /// windows that overlap by half.
 struct RuleScanner: Sendable {

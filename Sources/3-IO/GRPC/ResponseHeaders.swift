@@ -1,5 +1,4 @@
 internal import HTTP2
-internal import Units
 
 /// Header blocks shared by all responses.
 enum ResponseHeaders {

@@ -1,5 +1,4 @@
 import Glibc
-import Units
 
 /// Identifies a process within one boot and one PID namespace, even if its pid is reused.
 public struct ProcessIdentity: Hashable, Sendable {

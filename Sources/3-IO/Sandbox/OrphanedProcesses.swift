@@ -1,5 +1,4 @@
 import Glibc
-import Units
 
 /// Finds and kills the processes that killed supervisors left running. A keeper that outlives its
 /// supervisor kills all its descendants. If the keeper was killed too, only the process groups

@@ -1,5 +1,4 @@
 import Glibc
-import Units
 
 /// Stores the secret files of a handler that has no mount namespace. They are in `/dev/shm`, and a
 /// symbolic link in the handler's directory points to them.

@@ -1,5 +1,3 @@
-internal import Units
-
 /// Segment files that are ready for use: recycled ones, and new ones that a separate thread fills
 /// with zeros in advance, so that an append does not have to.
 final class SparePool: @unchecked Sendable {

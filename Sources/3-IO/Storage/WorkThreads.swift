@@ -1,5 +1,3 @@
-internal import Units
-
 /// A small thread pool with one queue, which is limited in both items and bytes. With a single
 /// thread, the work runs in order.
 final class WorkThreads: @unchecked Sendable {

@@ -1,5 +1,4 @@
 public import Messages
-internal import Units
 
 /// A field's expected type, which decides how plain scalars are read. Quoted scalars and blocks are
 /// always strings. The shape of a list applies to its elements.

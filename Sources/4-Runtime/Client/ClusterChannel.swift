@@ -1,5 +1,4 @@
 public import GRPC
-internal import Messages
 internal import NIOCore
 public import Units
 

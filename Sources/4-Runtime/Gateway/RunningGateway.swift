@@ -1,6 +1,5 @@
 import APISchema
 import Certificates
-import Client
 public import GRPC
 import Glibc
 import HummingbirdCore

@@ -1,7 +1,6 @@
 internal import GRPC
 internal import Messages
 internal import Node
-internal import StateMachine
 internal import Units
 
 /// Implements membership changes. The leader decides on them, regardless of which node received the

@@ -2,7 +2,6 @@ internal import GRPC
 internal import Messages
 internal import Node
 internal import StateMachine
-internal import Units
 
 /// Implements the methods of `carillon.v1.EventService` that manage event types.
 struct EventTypeService {

@@ -1,6 +1,5 @@
 internal import GRPC
 internal import Messages
-internal import Node
 internal import StateMachine
 
 /// Implements `carillon.v1.QueueService`: queues, pools, holds and freezes. Purges and priority

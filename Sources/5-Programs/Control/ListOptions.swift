@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Units
 
 /// A command that `--watch` repeats.
 package protocol WatchableCommand: ClusterCommand {

@@ -1,6 +1,5 @@
 import Messages
 package import Raft
-import Units
 
 /// The Raft core's interface for external checkers. Commands and events are JSON objects, one per
 /// line; docs/internals/histories.md#interfaces-for-external-checkers lists both.

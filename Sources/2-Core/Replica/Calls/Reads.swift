@@ -1,5 +1,4 @@
 import DequeModule
-import Messages
 import Raft
 import StateMachine
 import Units

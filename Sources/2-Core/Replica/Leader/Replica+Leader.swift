@@ -1,4 +1,3 @@
-import Messages
 import Raft
 import Scheduler
 import StateMachine

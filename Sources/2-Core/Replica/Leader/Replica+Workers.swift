@@ -1,4 +1,3 @@
-import Messages
 import Raft
 import StateMachine
 import Units

@@ -1,4 +1,3 @@
-import Raft
 package import StateMachine
 package import Units
 

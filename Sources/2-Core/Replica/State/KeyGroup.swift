@@ -1,4 +1,3 @@
-import StateMachine
 import Units
 
 /// A layer's entries for one kind of key. Most keys arrive in ascending order, and cost one

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// A resource with a name and a version. A conforming type gets `ResourceForms` and a list page.
 protocol EditableResource: WireMessage {

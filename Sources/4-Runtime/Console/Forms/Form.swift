@@ -2,7 +2,6 @@ import Client
 import Gateway
 import HTTPTypes
 import Messages
-import Units
 
 /// The page for an action: a description, the fields, the equivalent command and a submit button.
 struct Form: Sendable {

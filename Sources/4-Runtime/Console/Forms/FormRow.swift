@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Describes one field of a resource: how the form shows and reads it, and which `clusterctl` flag
 /// sets it.

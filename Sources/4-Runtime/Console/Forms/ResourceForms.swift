@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The forms that create, edit and delete a named resource.
 enum ResourceForms<Resource: EditableResource> {

@@ -1,6 +1,5 @@
 import APISchema
 import Messages
-import Units
 
 /// Converts the names of the API (enum values, field paths and methods) to the words that pages show.
 enum DisplayName {

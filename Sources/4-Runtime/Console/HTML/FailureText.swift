@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 extension Failure {
   func entry(_ key: String) -> String? { metadata.first { $0.key == key }?.value }

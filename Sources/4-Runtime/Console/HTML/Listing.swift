@@ -1,6 +1,5 @@
 import Gateway
 import Messages
-import Units
 
 /// The parts that all list pages share: the filter in the URL, the search box and pagination.
 struct Listing {

@@ -1,6 +1,5 @@
 import HTTPTypes
 import Messages
-import Units
 
 /// The content of a page, which is shown inside the shared header and footer.
 struct Page: Sendable {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The last lines of a log before a given position, and the position from which to read
 /// earlier lines.

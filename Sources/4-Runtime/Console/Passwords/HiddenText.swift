@@ -1,6 +1,5 @@
 import Masking
 import Messages
-import Units
 
 /// A stored text that a form shows with its passwords hidden. An edit keeps the passwords that the
 /// user does not change.

@@ -1,4 +1,3 @@
-import GRPC
 import HTTPTypes
 import HummingbirdCore
 import Units

@@ -2,7 +2,6 @@ import Gateway
 import HTTPTypes
 import HummingbirdCore
 import Messages
-import Units
 
 /// Limits the lists to one module. A cookie remembers the choice.
 struct ModuleSwitch: Sendable {

@@ -1,4 +1,3 @@
-import Client
 import Gateway
 import HTTPTypes
 import Messages

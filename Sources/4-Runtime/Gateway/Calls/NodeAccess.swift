@@ -1,5 +1,4 @@
 package import Client
-import GRPC
 package import HummingbirdCore
 package import Messages
 package import NIOCore

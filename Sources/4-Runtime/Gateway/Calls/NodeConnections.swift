@@ -2,7 +2,6 @@ import Client
 import GRPC
 import NIOCore
 import Synchronization
-import Units
 
 /// A pool of connections to the node, for a limited number of concurrent calls. It uses as few
 /// connections as the node's limits per connection allow, and opens each when it is first needed.

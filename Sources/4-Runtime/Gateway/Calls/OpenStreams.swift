@@ -1,5 +1,4 @@
 package import Client
-import GRPC
 import Synchronization
 package import Units
 

@@ -1,5 +1,4 @@
 import Client
-import GRPC
 import HTTPTypes
 import HummingbirdCore
 import Messages

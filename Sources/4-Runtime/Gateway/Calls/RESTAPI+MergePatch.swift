@@ -1,6 +1,5 @@
 import APISchema
 import Client
-import GRPC
 import HTTPTypes
 import HummingbirdCore
 import Messages

@@ -1,5 +1,4 @@
 import APISchema
-import Messages
 import Units
 
 /// A body of type `application/merge-patch+json` (RFC 7396). A merge patch merges objects at every

@@ -1,4 +1,3 @@
-import Certificates
 import GRPC
 import Units
 

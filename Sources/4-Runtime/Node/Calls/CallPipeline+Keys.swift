@@ -1,5 +1,4 @@
 import Messages
-import Replica
 public import StateMachine
 import Units
 

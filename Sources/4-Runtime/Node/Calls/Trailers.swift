@@ -1,5 +1,4 @@
 import GRPC
-import Messages
 import Units
 
 /// The names of Carillon's headers and trailers. The log position in every response lets a client

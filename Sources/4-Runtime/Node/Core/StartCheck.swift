@@ -5,7 +5,6 @@ import Messages
 import NIOCore
 import StateMachine
 import Storage
-import Units
 
 /// Finds problems that would prevent a node from starting, and reports them with the same messages
 /// as a real start. It changes nothing and is safe to use while the node runs. All methods may

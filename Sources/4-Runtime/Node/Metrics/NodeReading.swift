@@ -1,4 +1,3 @@
-import GRPC
 import Messages
 import Raft
 import Replica

@@ -1,5 +1,4 @@
 import GRPC
-import Raft
 import Units
 
 /// The links to the other members, sorted by ID. This is a class because closing a link ends its

@@ -3,7 +3,6 @@ import Journal
 public import Messages
 import NIOCore
 import NIOPosix
-import Raft
 import Replica
 import StateMachine
 import Storage

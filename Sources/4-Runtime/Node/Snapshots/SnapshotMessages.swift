@@ -1,5 +1,4 @@
 import Journal
-import Raft
 import StateMachine
 import Units
 

@@ -1,5 +1,4 @@
 internal import Cron
-internal import GRPC
 internal import Messages
 internal import Node
 internal import Scheduler

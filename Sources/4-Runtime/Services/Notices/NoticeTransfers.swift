@@ -1,7 +1,6 @@
 internal import Messages
 internal import Node
 internal import Notices
-internal import StateMachine
 internal import Units
 
 /// Runs individual delivery attempts off the event loop.

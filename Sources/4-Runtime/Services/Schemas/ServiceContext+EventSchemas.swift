@@ -1,7 +1,6 @@
 internal import Messages
 internal import Node
 internal import StateMachine
-internal import Units
 
 extension ServiceContext {
   /// Maps the names of the events that have a schema to their schemas.

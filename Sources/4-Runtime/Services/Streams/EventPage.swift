@@ -1,4 +1,3 @@
-internal import Messages
 internal import StateMachine
 internal import Units
 

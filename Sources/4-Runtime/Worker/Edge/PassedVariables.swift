@@ -1,5 +1,4 @@
 public import Messages
-import Units
 
 /// Selects the variables of the worker's own environment that are passed on to its jobs.
 public enum PassedVariables {

@@ -1,5 +1,4 @@
 import Masking
-import Sandbox
 import Units
 
 /// Buffers an attempt's output as lines until they are sent. The buffer is bounded, because the

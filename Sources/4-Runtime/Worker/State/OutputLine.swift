@@ -1,4 +1,3 @@
-import Sandbox
 import Units
 
 /// One line of a handler's output, or a piece of a very long or unterminated line.

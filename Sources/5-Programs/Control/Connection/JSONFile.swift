@@ -1,4 +1,3 @@
-internal import GRPC
 package import Messages
 package import Units
 internal import YAML

@@ -1,5 +1,4 @@
 internal import Glibc
-internal import Units
 
 /// Starts the user's browser. No shell is involved, so a URL cannot inject a command.
 struct Browser {

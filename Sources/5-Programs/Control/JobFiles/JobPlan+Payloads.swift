@@ -1,6 +1,5 @@
 internal import JSONSchema
 internal import Messages
-internal import Units
 
 extension JobPlan.ScheduleStep {
   static let payloadPaths: Set<String> = ["payload", "content_type"]

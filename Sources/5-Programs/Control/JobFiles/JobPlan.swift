@@ -1,5 +1,4 @@
 internal import Messages
-internal import Units
 
 /// The change that `job apply` makes to one job or schedule.
 struct DefinitionChange {

@@ -1,5 +1,4 @@
 internal import Messages
-internal import Units
 
 /// Applies jobs, their schedules and the deletions in one command, which the dry run sends too. A set
 /// that exceeds one request is split between jobs.

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Control
 internal import Messages
-internal import Units
 
 /// Describes an argument or option, as ArgumentParser reports it for `--experimental-dump-help`.
 struct ArgumentInfo: Hashable, Sendable {

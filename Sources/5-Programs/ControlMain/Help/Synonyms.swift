@@ -1,5 +1,3 @@
-internal import Control
-
 /// Translates the words that people know from other tools into the commands of clusterctl. It only
 /// changes a word that is not a command itself.
 enum Synonyms {

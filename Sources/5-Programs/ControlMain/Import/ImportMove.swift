@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Control
-internal import JobImport
 internal import Messages
 
 struct ImportMove: ClusterCommand {

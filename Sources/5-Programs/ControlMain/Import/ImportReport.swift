@@ -1,7 +1,6 @@
 internal import Control
 internal import JobImport
 internal import Messages
-internal import Units
 
 /// The outcome of an import or of its dry run.
 struct ImportReport {

@@ -1,7 +1,6 @@
 internal import Control
 internal import JSONSchema
 internal import Messages
-internal import Units
 internal import Worker
 
 /// Validates the events of a local attempt against the schemas in its manifest, as a cluster would.

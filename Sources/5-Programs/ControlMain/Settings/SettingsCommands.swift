@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Control
 internal import Messages
-internal import Units
 
 struct SettingsCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

@@ -1,5 +1,3 @@
-internal import Units
-
 /// Checks promise 7, and promises 1 and 2 for definitions: every job and every schedule is
 /// linearizable, judged only by what clients saw. Stale reads are skipped here, and checked by
 /// `Witness`.

@@ -1,5 +1,3 @@
-internal import Units
-
 /// Replays the requests on one record through a model, in the order of the log. A request whose log
 /// index is not known exactly may be placed wherever real time allows it. All possible placements
 /// are followed at the same time.

@@ -1,6 +1,5 @@
 public import Checkers
 import Messages
-import Raft
 import Replica
 import StateMachine
 import Units

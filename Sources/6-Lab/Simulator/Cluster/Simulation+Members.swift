@@ -1,4 +1,3 @@
-import Journal
 import Raft
 import Replica
 import StateMachine

@@ -1,5 +1,4 @@
 import Journal
-import Raft
 import Units
 
 /// The expected contents of a log after its batches. The image is kept outside the log, to be

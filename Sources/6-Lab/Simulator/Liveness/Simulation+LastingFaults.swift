@@ -1,6 +1,4 @@
-import Raft
 import Replica
-import StateMachine
 import Units
 
 /// The rhythm of an event loop that alternates between stalling and running.

@@ -1,5 +1,3 @@
-import Raft
-import Replica
 import Units
 
 /// Runs the liveness mode, which follows an idea of TigerBeetle's simulator. An ordinary run ends all

@@ -1,4 +1,3 @@
-import Raft
 import Replica
 import StateMachine
 import Units

@@ -1,5 +1,4 @@
 import Messages
-import Replica
 import StateMachine
 import Units
 

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 public struct CalendarRefusal: Hashable, Sendable {
   public enum Rule: UInt8, Hashable, Sendable, CaseIterable {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Describes a field that clients can set in a job or a schedule. Update masks, comparisons,
 /// manifests and deploys are all implemented as loops over a table of these descriptions.

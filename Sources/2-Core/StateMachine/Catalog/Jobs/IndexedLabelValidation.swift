@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Validates the indexed labels that a job declares in a request or in a manifest.
 enum IndexedLabelValidation {

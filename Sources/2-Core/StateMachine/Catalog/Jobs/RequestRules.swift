@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The deduplication and approval rules that a job applies to every new execution, whatever its
 /// origin.

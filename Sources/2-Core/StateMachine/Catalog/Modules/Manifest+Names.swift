@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Generates names for listeners that have none in the manifest.
 extension Manifest {

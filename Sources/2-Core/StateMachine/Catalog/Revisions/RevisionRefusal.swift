@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The reason why an earlier version of a job cannot be shown, restored or run again.
 public struct RevisionRefusal: Hashable, Sendable {

@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// Stores the scheduled times that the leader computes, and the time zone data that they depend on.

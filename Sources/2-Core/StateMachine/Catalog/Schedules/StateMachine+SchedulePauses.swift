@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// Pauses and resumes schedules. No scheduled time is decided during a pause. The

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The reason for which a secret cannot be stored or handed out.
 public struct SecretRefusal: Hashable, Sendable {

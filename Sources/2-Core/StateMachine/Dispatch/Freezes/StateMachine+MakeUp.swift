@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// Starts the scheduled runs that a freeze skipped. Apply cannot compute scheduled times, so each

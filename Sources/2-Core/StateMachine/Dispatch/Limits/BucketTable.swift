@@ -1,5 +1,4 @@
 import HeapModule
-import Messages
 import Units
 
 /// The stored state of a gate: how much of its rate limit is used, and its hold. A gate without a

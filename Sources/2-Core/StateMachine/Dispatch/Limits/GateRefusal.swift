@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The reason why a limit rejects an execution or a hold.
 public struct GateRefusal: Hashable, Sendable {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The keys and claims of one execution.
 struct LimitOptions: Sendable, Hashable {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The reason why a change is rejected: it would leave a pool claim that could never be satisfied.
 public struct PoolRefusal: Hashable, Sendable {

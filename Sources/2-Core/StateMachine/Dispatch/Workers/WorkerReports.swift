@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// An execution that a worker enqueues when it completes an attempt.

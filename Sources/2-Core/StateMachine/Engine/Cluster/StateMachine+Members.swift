@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 extension StateMachine {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The history of earlier versions of the settings.
 extension StateMachine {

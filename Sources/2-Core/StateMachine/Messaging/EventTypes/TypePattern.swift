@@ -1,5 +1,3 @@
-import Units
-
 /// A valid event name or pattern, split into parts for comparison. More specific patterns sort
 /// first: at the first part that differs, a word comes before `*`, and `*` comes before `**`.
 struct TypePattern: Sendable, Hashable, Comparable {

@@ -1,5 +1,3 @@
-import Units
-
 /// Finds the patterns that match a name, as `EventPattern.matches` does, without comparing every
 /// pattern.
 public struct PatternIndex<Item: Hashable & Sendable>: Sendable {

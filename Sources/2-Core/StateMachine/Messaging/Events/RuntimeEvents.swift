@@ -1,5 +1,3 @@
-import Units
-
 /// The names of the system events. They are used to keep the events of clients and handlers from
 /// passing for system events.
 enum RuntimeEvents {

@@ -1,5 +1,3 @@
-import Units
-
 /// The payload terms of a filter, arranged as a tree of their paths so that one pass over a payload
 /// evaluates all of them.
 struct PayloadPaths: Sendable, Hashable {

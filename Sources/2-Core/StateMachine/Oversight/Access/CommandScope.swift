@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The records that a command touches, both as they are before it and as they would be after it.
 /// Permission is checked for each record, and the audit event names them.

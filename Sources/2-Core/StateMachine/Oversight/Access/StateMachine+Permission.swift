@@ -1,5 +1,4 @@
 public import Messages
-import Units
 
 /// The details of a call that was denied because the principal lacks a role.
 public struct Denial: Hashable, Sendable {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Remembers the channels that were deleted while in use. Their names would otherwise be mistaken for
 /// user names, and their notifications emailed to whoever has that name in the mail domain.

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The reason why an approval or rejection of an execution was refused.
 public struct ApprovalRefusal: Hashable, Sendable {

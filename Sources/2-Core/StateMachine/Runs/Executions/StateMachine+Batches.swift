@@ -1,4 +1,3 @@
-import Messages
 public import Units
 
 /// Creates the executions of large batches in steps. `batches` is in the order of acceptance.

@@ -1,5 +1,3 @@
-import Units
-
 /// An end of a parent that is postponed until its flow has cleaned up.
 struct FlowStop: Sendable, Hashable {
   /// The state and the reason with which the parent ends, unless a cleanup step fails.

@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// The order of a flow's joint log. It has one entry for each log chunk of the flow's parent and of

@@ -1,4 +1,3 @@
-import Messages
 import Units
 
 /// The executions that may have log chunks which the index of a joint log does not list: parts that

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Decides which parts of an ended flow a requeue runs, at every depth. One walk produces both the
 /// members of the new run and the list that the user sees.

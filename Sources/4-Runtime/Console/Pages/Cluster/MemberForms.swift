@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The forms that change the members or the leader. A membership change is rejected if the members
 /// have changed since the form was shown.

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 extension Secret: EditableResource {
   static let noun = "secret"

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// A message that selects events.
 protocol EventSelection: WireMessage {

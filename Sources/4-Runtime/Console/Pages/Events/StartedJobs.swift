@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The executions that events have triggered. They are available only from the traces of the
 /// events' chains.

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Actions on everything that a filter matches. Each form shows the number of matches, and then
 /// runs as an operation.

@@ -1,7 +1,5 @@
 import Client
-import Gateway
 import Messages
-import Units
 
 /// Shows the node's plans for a requeue in a form, and holds the submitted form to those plans.
 extension RequestContext {

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Shows the hosts of a fleet run by wave, or a large number of children. Problems are listed
 /// first, followed by one cell for each member.

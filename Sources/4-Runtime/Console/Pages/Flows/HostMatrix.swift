@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// A table of hosts by steps, for a flow that runs host by host. It shows one page of the hosts.
 struct HostMatrix {

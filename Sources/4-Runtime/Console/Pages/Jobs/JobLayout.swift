@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Orders the fields of a job's form by relevance, and adds suggestions from the cluster.
 enum JobLayout {

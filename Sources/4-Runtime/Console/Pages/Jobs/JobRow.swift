@@ -1,6 +1,5 @@
 import APISchema
 import Messages
-import Units
 
 typealias JobRow = FormRow<Job>
 

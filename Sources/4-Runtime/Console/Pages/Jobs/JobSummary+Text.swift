@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 extension JobSummary {
   var link: Link { .job(name) }

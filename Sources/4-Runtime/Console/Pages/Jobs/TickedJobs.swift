@@ -1,6 +1,5 @@
 import Gateway
 import Messages
-import Units
 
 /// A bulk action on the selected rows of the jobs list. Its form shows what will happen to each
 /// job.

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Actions on a module.
 enum ModuleForms {

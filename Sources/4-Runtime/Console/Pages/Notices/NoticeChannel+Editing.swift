@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 extension NoticeChannel: EditableResource {
   static let noun = "notification channel"

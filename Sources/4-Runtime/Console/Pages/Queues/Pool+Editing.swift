@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 extension Pool: EditableResource {
   static let noun = "pool"

@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// `/pools`: how much of each pool is in use, and by which executions.
 enum PoolPages {

@@ -1,6 +1,5 @@
 import Client
 import Messages
-import Units
 
 extension Calendar: EditableResource {
   static let noun = "calendar"

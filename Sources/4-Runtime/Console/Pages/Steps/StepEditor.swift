@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// The field of a job's form that shows a card for each step.
 struct StepEditor {

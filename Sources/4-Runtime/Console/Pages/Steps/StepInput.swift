@@ -1,5 +1,4 @@
 import Messages
-import Units
 
 /// Turns the posted cards of the step editor into the value of the field `steps`. Adding, moving,
 /// removing and renaming all happen here, so they work without JavaScript.

@@ -1,7 +1,6 @@
 internal import ArgumentParser
 internal import Client
 internal import Messages
-internal import Units
 
 struct CalendarCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(

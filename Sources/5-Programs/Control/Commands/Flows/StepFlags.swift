@@ -1,5 +1,4 @@
 internal import Messages
-internal import Units
 
 /// Reads the steps that flags define, and shows them in `job get`.
 enum StepFlags {

@@ -1,6 +1,5 @@
 internal import ArgumentParser
 internal import Messages
-internal import Units
 
 struct NoticeChannelCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
