@@ -14,22 +14,58 @@ find_left() {
       read -r pid line <"$file" || continue
       # The parent is 0 for this process, and for those of `podman exec`.
       case ${line##*) } in Z* | ?' 0 '*) continue ;; esac
-      [ "$pid" = "$guard" ] || left="$left $pid"
+      [ "$pid" = "$guard" ] || [ "$pid" = "$monitor" ] || left="$left $pid"
     done
     [ -z "$left" ] || return 0
   done
   return 1
 }
 
-# A shell makes its background commands ignore SIGINT, and runs no trap while it waits for any other.
-# The command therefore runs in the foreground, and SIGTERM arrives as a line on standard input.
-guard() {
-  trap '' TERM
-  read -r _ || return
+# Passes SIGTERM on, once.
+interrupt() {
+  trap : TERM
   true >"$folder/interrupted"
   # -1 includes other sessions, but is safe only if the container has its own process IDs.
   if [ $$ = 1 ]; then kill -TERM -1; else kill -TERM 0; fi
-  while read -r _; do :; done
+}
+
+# The engine does not always forward the launcher's SIGTERM, so that also arrives as a line on standard input.
+guard() {
+  trap '' TERM
+  while read -r _; do kill -TERM $$; done
+}
+
+# A shell makes its background commands ignore SIGINT, and runs no trap while it waits for any other.
+# The command therefore runs in the foreground of a monitor, which detaches itself by killing its parent.
+start_monitor() (
+  trap : TERM
+  read -r parent _ </proc/self/stat
+  (
+    trap : HUP INT QUIT TERM USR1 USR2
+    read -r monitor _ </proc/self/stat
+    echo "$monitor" >$folder/monitor
+    kill -KILL "$parent"
+    [ -e $folder/interrupted ] || (exec 2>&8 7<&- 8>&- && start $folder)
+    # An empty file can be created even if the command has filled /dev/shm.
+    true >$folder/status-$?
+    kill -USR1 $$
+  )
+  # Without a further command, the shell might not fork for the monitor.
+  exit
+)
+
+read_status() { for file in "$folder"/status-*; do [ -e "$file" ] && status=${file##*-}; done; }
+
+# Sets $status. A command that was interrupted has not succeeded, whatever its exit code.
+await_command() {
+  read -r monitor <$folder/monitor
+  while ! read_status && kill -0 "$monitor"; do
+    sleep 1 &
+    read_status || wait $!
+    kill -KILL $! && wait $!
+  done
+  read_status || status=137
+  [ ! -e $folder/interrupted ] || status=143
 }
 
 is_out_of_memory() {
@@ -44,15 +80,15 @@ is_out_of_memory() {
 run() {
   mkdir -m 700 $folder || return
   exec 7<&0 2>/dev/null
-  trap : TERM
+  trap interrupt TERM
+  trap : USR1
   guard <&7 &
   guard=$!
-  (exec 2>&8 7<&- 8>&- && start $folder)
-  status=$?
+  start_monitor
+  await_command
   settle
   ! is_out_of_memory || record out_of_memory
-  report_end $status "$state"
-  trap 'trap : TERM; kill -s TERM 0' TERM
+  report_end "$status" "$state"
   while [ "$state" = kept ] && find_left; do sleep 1; done
-  return $status
+  return "$status"
 }

@@ -3,8 +3,8 @@
 # $background. The script that follows defines $folder and `find_left`, which sets $left to the IDs of the
 # command's processes, and fails if none is left.
 
-# record KIND [TEXT]: sends a marked line to the launcher. Descriptor 8 is the original standard error.
-record() { printf 'record-%s %s %s\n' "$id" "$1" "${2:-}" >&8; }
+# record KIND [TEXT]: sends a marked line to the launcher. Descriptor 8 is the stream for records.
+record() { printf '\036record-%s %s %s\n' "$id" "$1" "${2:-}" >&8; }
 
 # report_end STATUS clean|kept|left
 report_end() {

@@ -52,6 +52,9 @@ stop_if_known() {
   stop
 }
 
+# answer FUNCTION: marks each line that the function prints, because the login may add its own output.
+answer() { "$1" 2>&1 | while read -r line; do printf 'answer-%s %s\n' "$id" "$line"; done; }
+
 copy_word() { read -r word && echo "$word"; }
 
 # Ends the command when the launcher's connection closes or is silent for a minute.
@@ -68,7 +71,7 @@ guard() {
 # Copies the command's output to the connection. Kept processes must neither hold the connection open nor
 # die of SIGPIPE, so their output is discarded after a mark.
 relay() {
-  exec 3<&0 8>&-
+  exec 3<&0 7>&- 8>&-
   [ "$background" = keep ] || exec cat
   while IFS= read -r line && [ "$line" = "${line%"kept-$id"}" ]; do printf '%s\n' "$line"; done
   printf %s "${line%"kept-$id"}"
@@ -78,7 +81,7 @@ relay() {
 # Runs the command in a new session. Nothing is written to the pipe `witness`: the command's processes only
 # inherit it.
 start_command() (
-  exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 8>&-
+  exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 7>&- 8>&-
   # `stop` sees the open pipes from now on.
   ! has_stop_mark -d || exit
   exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
@@ -97,9 +100,7 @@ prepare() {
 
 # run SCRIPT
 run() {
-  exec 3<&0 8>&2
-  # shellcheck disable=SC3013  # The launcher would not receive the records.
-  [ ! /proc/self/fd/1 -ef /proc/self/fd/2 ] || { echo "the login must not redirect standard error"; return 69; }
+  exec 3<&0 7>&2
   record ready
   prepare "$1" || { record end '69 clean'; return; }
   exec 2>/dev/null
@@ -107,11 +108,11 @@ run() {
   enter_audit_session
   ! hides_processes || record_scope
   trap : PIPE HUP
-  (exec >/dev/null 8>&- && guard) &
+  (exec >/dev/null 7>&- 8>&- && guard) &
   guard=$!
   (exec <"$folder/stdout" && relay) &
   relays=$!
-  (exec <"$folder/stderr" >&8 && relay) &
+  (exec <"$folder/stderr" >&7 && relay) &
   relays="$relays $!"
   start_command
   status=$?

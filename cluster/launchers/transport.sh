@@ -1,7 +1,10 @@
-# shellcheck shell=bash disable=SC2016,SC2034
+# shellcheck shell=bash source-path=SCRIPTDIR disable=SC2016,SC2034
 # Runs a command through a client program, such as ssh or podman. A script travels to the other side on the
-# client's standard input, and records come back as marked lines on its standard error (see remote.sh).
+# client's standard input, and records come back as marked lines in its output (see remote.sh).
+. "${0%/*}/records.sh"
 
+# The stream that carries the records: 1 for standard output, or 2 for standard error.
+record_stream=2
 # How the command's descriptors 3 and 4 reach the worker: as-records, directly or never.
 descriptors_travel=as-records
 
@@ -67,7 +70,7 @@ start_script() {
 
 # Prints the end of the start script. Whatever fails before the record `started` is not the command's failure.
 exec_command() {
-  local program=$CARILLON_SHELL argument arguments mark=$CARILLON_LAUNCH_ID
+  local program=$CARILLON_SHELL argument arguments stream mark=$CARILLON_LAUNCH_ID
   # This marks the command's processes. The launcher, which may be on the same host, does not have it.
   [ "${CARILLON_BACKGROUND:-}" != keep ] || mark=keep-$mark
   quote export "CARILLON_LAUNCHED=$mark" && echo
@@ -83,7 +86,9 @@ exec_command() {
   local test=(command -v)
   [[ $program != */* ]] || test=(test -x)
   require "$(quote "${test[@]}" "$program")>/dev/null" "cannot run the program '$program'" 127
-  echo "printf 'record-%s started \\n' $(quote "$CARILLON_LAUNCH_ID") >&2"
+  for stream in 1 2; do
+    echo "$(quote printf '\036record-%s started %s\n' "$CARILLON_LAUNCH_ID" "$record_stream")>&$stream"
+  done
   printf 'exec %s%s <"$1/input"\n' "$(quote "$program")" "$arguments"
 }
 
@@ -102,43 +107,24 @@ forward_sigterm() {
   done 2>/dev/null
 }
 
-# Copies standard input up to the record `end`, and moves the records to the file `records`. The file `errors`
-# receives a copy of the lines that precede the command's start.
-receive_records() {
-  # The brackets keep the mark itself out of process lists.
-  local mark="record[-]$CARILLON_LAUNCH_ID "
-  trap '' TERM
-  exec stdbuf -oL -eL sed -n "
-    0,/${mark}started/ {
-      /$mark/! w errors
-    }
-    /$mark/! {
-      w /dev/stderr
-      b
-    }
-    h; s/$mark.*//; /./w /dev/stderr
-    g; s/.*$mark//p
-    /^end /q" >records
-}
-
-has_record() { grep -qs "^$1 " records; }
-
 # start_client FUNCTION: starts the client in the background, with the launcher's `feed` as its input.
 start_client() {
-  local input errors
-  exec {errors}> >(receive_records)
-  receiver=$!
-  exec {input}< <(exec {errors}>&-; feed)
+  local input output errors
+  touch early-1 early-2 records
+  exec {output}> >(receive 1)
+  output_receiver=$!
+  exec {errors}> >(exec {output}>&- >&2; receive 2)
+  error_receiver=$!
+  exec {input}< <(exec {output}>&- {errors}>&-; feed)
   feeder=$!
-  (exec <&"$input" 2>&"$errors" {input}<&- {errors}>&-; "$1") &
+  (exec <&"$input" >&"$output" 2>&"$errors" {input}<&- {output}>&- {errors}>&-; "$1") &
   client=$!
-  exec {input}<&- {errors}>&-
+  exec {input}<&- {output}>&- {errors}>&-
 }
 
-# Waits for the last record. If it is `end`, this sets `end_status` and `end_state`, and passes on what the
-# command has written.
-await_records() {
-  await "$receiver"
+# If the record `end` has arrived, this sets `end_status` and `end_state`, and passes on what the command
+# has written.
+read_records() {
   end_status='' end_state=''
   [[ $(tail -n 1 records) =~ ^end\ ([0-9]+)\ (clean|kept|left)$ ]] || return 0
   end_status=${BASH_REMATCH[1]} end_state=${BASH_REMATCH[2]}
@@ -147,11 +133,12 @@ await_records() {
   [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >>"$CARILLON_OUTPUT"
 }
 
-# Sets `status` to the client's exit status.
+# Waits for the client's last output, and sets `status` to its exit status.
 await_client() {
-  await "$client" 2>/dev/null
-  kill -USR1 "$feeder" 2>/dev/null || true
-}
+  await "$output_receiver"
+  await "$client"
+  kill -USR1 "$feeder" || true
+} 2>/dev/null
 
 # Waits for a background process despite trapped signals, and sets `status` to its exit status.
 await() {

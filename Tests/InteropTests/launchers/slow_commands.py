@@ -39,6 +39,11 @@ class Commands:
         text = '"' + "x" * 900_000 + '"\n'
         self.assertEqual(self.attempt("cat >&3", input=text.encode()).run().expect().result, text)
 
+    def test_large_log_on_standard_error_arrives_unchanged(self):
+        data = os.urandom(900_000) + b"\n"
+        call = self.attempt("cat >&2", input=data).run().expect()
+        self.assertTrue((call.folder / "err").read_bytes() == data)
+
     def test_remaining_process_gets_more_time_while_it_writes(self):
         command = "(for n in 1 2 3 4 5 6; do sleep 0.5; echo $n; done) &"
         self.assertEqual(self.attempt(command).run().expect().log.split(), list("123456"))
@@ -52,6 +57,17 @@ class Podman(Commands, unittest.TestCase):
         call = self.attempt("true >/b/x && true >/a/x", volumes=volumes).run()
         call.expect(1, error="/a/x: Read-only")
 
+    def test_signals_work_in_images_with_dash_and_bash(self):
+        for shell in "dash", "bash":
+            # The image's sh is a link to this file.
+            mounts = f"/bin/{shell}:/bin/busybox", "/usr:/usr", "/lib:/lib", "/lib64:/lib64"
+            volumes = ",".join(f"{one}:ro" for one in mounts if Path(one.split(":")[0]).exists())
+            self.attempt("kill -INT $$; true", volumes=volumes).run().expect(130)
+            command = "trap 'echo tidied; exit' TERM; kill 1; while :; do sleep 1; done"
+            self.assertEqual(
+                self.attempt(command, volumes=volumes).run().expect(143).log, "tidied\n"
+            )
+
     def test_error_of_the_engine_is_not_an_exit_code(self):
         self.attempt("true", network="container:absent").run().expect(125, "not_started", "absent")
 
@@ -64,6 +80,29 @@ class Podman(Commands, unittest.TestCase):
 
 class SSH(Commands, unittest.TestCase):
     attempt = test_commands.SSH.attempt
+
+    def test_login_can_redirect_or_delay_standard_error(self):
+        cases = [
+            ("LOGIN 2>/dev/null", "", ""),
+            ("{ LOGIN 2>&1 >&3 | cat >/dev/null; } 3>&1", "", ""),
+            ("LOGIN 2>&1 | tee /dev/null", "broken\n", ""),
+            ("sleep 4; LOGIN", "", "broken"),
+            # This splits every mark.
+            (
+                "LOGIN 2>&1 | perl -e '$|=1; print and `sleep .01` while read STDIN, $_, 1'",
+                "broken\n",
+                "",
+            ),
+        ]
+        for login, log, error in cases:
+            with self.subTest(login):
+                command = login.replace("LOGIN", 'sh -c "$SSH_ORIGINAL_COMMAND"')
+                attempt = ssh(
+                    "echo broken >&2; echo 1 >&3; exit 3", SSHServer(f"ForceCommand={command}")
+                )
+                call = attempt.run().expect(3)
+                self.assertEqual((call.log, call.error, call.result), (log, error, "1\n"))
+                attempt.stop().expect()
 
     def test_ssh_configuration_can_have_jump_hosts_and_a_remote_command(self):
         folder = TOP / "worker/.ssh"

@@ -44,9 +44,13 @@ class Commands:
             eval 'echo a=b >$CARILLON_''OUTPUT'; printf broken >&2; exit 255"""
         call = self.attempt(command).run().expect(255)
         self.assertEqual((json.loads(call.result), call.report), ([1, "a\n"], {"final": True}))
-        self.assertEqual(
-            (call.log, call.read("err"), call.read("outputs")), ("a\0b", "broken\n", "a=b\n")
-        )
+        self.assertEqual((call.log, call.error, call.read("outputs")), ("a\0b", "broken", "a=b\n"))
+
+    def test_incomplete_lines_are_logged_at_once(self):
+        attempt = self.attempt(r"printf out; printf '1%%\r\0\\c\036error' >&2; exec SLEEP")
+        call, expected = attempt.run(), ("out", "1%\r\0\\c\x1eerror")
+        eventually("the output", lambda: (call.read("out"), call.read("err")) == expected)
+        call.signal(signal.SIGTERM).expect(143)
 
     def test_missing_directory_or_interpreter_is_not_an_exit_code(self):
         self.attempt("true", DIRECTORY="/absent").run().expect(
@@ -88,6 +92,13 @@ class Podman(Commands, unittest.TestCase):
         self.addCleanup(lambda: attempt.stop().expect())
         return attempt
 
+    def test_sigterm_of_podman_stop_reaches_the_command(self):
+        attempt = self.attempt("trap 'echo tidied; exit' TERM; SLEEP & wait")
+        call = attempt.run()
+        attempt.asleep()
+        servers.call(*servers.as_user("worker"), "podman", "stop", "-t60", f"carillon-{attempt.id}")
+        self.assertEqual(call.expect(143).log, "tidied\n")
+
     def test_check_fails_for_a_user_who_cannot_use_the_engine(self):
         Call(Attempt("podman", ""), "check", {}).expect()
         (TOP / "app/.local").touch()
@@ -108,6 +119,14 @@ class SSH(Commands, unittest.TestCase):
         for server in plain, pam, by_hand, busybox, hidden:
             call = ssh("echo 1 >&3", server).run().expect()
             self.assertEqual((call.result, call.log, call.is_clean), ("1\n", "", True))
+
+    def test_login_can_merge_standard_error_into_standard_output(self):
+        server = SSHServer('ForceCommand=sh -c "$SSH_ORIGINAL_COMMAND" 2>&1')
+        attempt = ssh("printf broken >&2; echo 1 >&3; exit 3", server)
+        call = attempt.run().expect(3)
+        self.assertEqual((call.log, call.result, call.is_clean), ("broken", "1\n", True))
+        attempt.stop().expect()
+        ssh("true", server, become="absent").run().expect(69, "not_started", "unknown user")
 
     def test_stop_ends_what_has_left_the_session_and_nothing_else(self):
         daemon = f"su - app -c 'setsid SLEEP {DETACHED} &'; SLEEP"
@@ -164,7 +183,7 @@ class SSH(Commands, unittest.TestCase):
     def test_lost_connection_is_reported_and_ends_the_command(self):
         attempt = ssh("SLEEP", user="app")
         call = attempt.run()
-        eventually("the start", lambda: "started" in call.read("work/records"))
+        eventually("the start", lambda: list(call.folder.glob("work/started-*")))
         attempt.asleep()
         for pid, line in command_lines().items():
             if line.startswith("sshd: app@"):

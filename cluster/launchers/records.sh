@@ -1,0 +1,73 @@
+# shellcheck shell=bash
+# Separates the records from the log in a client's output. It writes these files in the current directory:
+#
+#   KIND-STREAM    exists once the record `probe`, `ready` or `started` has arrived on stream 1 or 2
+#   early-STREAM   a copy of the output that precedes the command's start
+#   records        the records that follow the command's end
+
+has_record() { [[ -e $1-1 || -e $1-2 ]] || grep -qs "^$1 " records; }
+
+# Prints the last output before the command's start. A login may have sent its errors to standard output.
+early_error() { if [ -s early-2 ]; then last_lines early-2; else last_lines early-1; fi; }
+
+# Sets `chunk` to the available input, without waiting for the end of a line. A variable cannot hold NUL, so
+# the bytes are escaped for printf's %b. Fails at the end of the input.
+read_chunk() {
+  chunk=$(dd bs=64K count=1 status=none | sed 's/\\/\\\\/g; s/\x00/\\0000/g' && echo .)
+  chunk=${chunk%.}
+  [ -n "$chunk" ]
+}
+
+# log_bytes COUNT: moves the beginning of `text` to the log.
+log_bytes() {
+  [ "$1" != 0 ] || return 0
+  printf %b "${text:0:$1}"
+  [ -e "started-$stream" ] || printf %b "${text:0:$1}" >>"early-$stream"
+  last_byte=${text:$1-1:1} text=${text:$1}
+}
+
+# An error message of the launcher must not continue the command's last line.
+end_line() { [[ $stream == 1 || $last_byte == $'\n' ]] || echo; }
+
+# receive STREAM: copies standard input without its records, up to the record `end`.
+receive() {
+  local stream=$1 mark=$'\036'"record-$CARILLON_LAUNCH_ID " text='' last_byte=$'\n' chunk part held reads=0
+  trap '' TERM
+  while read_chunk; do
+    text+=$chunk
+    while [[ $text == *"$mark"* ]]; do
+      part=${text%%"$mark"*}
+      log_bytes ${#part}
+      [[ $text == *$'\n'* || ${#text} -gt 100 ]] || continue 2
+      take_record
+    done
+    # The next chunk may complete a mark.
+    part=${text: -${#mark}} part=${part:-$text}
+    for ((held = ${#part}; held > 0; held--)); do [[ $part != *"${mark:0:held}" ]] || break; done
+    log_bytes $((${#text} - held))
+    # Each read starts processes, so a steady trickle of output is collected for a moment.
+    ((++reads < 20 || ${#chunk} >= 4096)) || sleep 0.1
+  done
+  log_bytes ${#text}
+  end_line
+}
+
+# Handles the record at the beginning of `text`. Does not return if a faster program can copy the rest.
+take_record() {
+  [[ $text =~ ^"$mark"(probe|ready|started)\ ([12]?)$'\n' ]] || receive_last_records
+  : >"${BASH_REMATCH[1]}-$stream"
+  text=${text:${#BASH_REMATCH[0]}}
+  # The record `started` arrives on both streams, and names the one that carries the remaining records.
+  [ "${BASH_REMATCH[2]:-$stream}" = "$stream" ] || { log_bytes ${#text} && exec cat; }
+}
+
+receive_last_records() {
+  # The escape keeps the mark itself out of process lists.
+  local pattern="\\x1e${mark:1}"
+  end_line
+  exec sed -n "
+    /$pattern/! { p; b; }
+    h; s/$pattern.*//; /./p
+    g; s/.*$pattern//w records
+    /^end /q" < <(printf %b "$text" && exec cat 2>/dev/null)
+}
