@@ -1,0 +1,52 @@
+// The package's internal types, most of which are the messages between its two threads.
+import type { Failure } from "..";
+import type * as api from "../api";
+
+export interface Schema {
+  aliases: Record<string, Record<string, string>>;
+  mainFields: Record<string, string>;
+  messages: Record<string, [name: string, number: number, kind: string, label: string][]>;
+  enums: Record<string, Record<string, number>>;
+  methods: Record<string, { path: string; request: string; response: string; isRead: boolean; isStream: boolean }>;
+}
+
+export interface RetryOptions {
+  /** By default, the call is retried without end. */
+  timeout?: number;
+  /** For a long poll, the additional seconds that each try may take. */
+  poll?: number;
+  metadata?: Record<string, string>;
+  signal?: AbortSignal;
+  isSorted?: boolean;
+  isRaw?: boolean;
+}
+
+export type Report = Pick<api.WorkRequestInput, "complete" | "fail">;
+
+export type Start = { kind: "start"; lease: api.Lease; session: string; claim: Int32Array };
+
+export type ToHandler =
+  | Start
+  | { kind: "abort"; token: string; why: string }
+  | { kind: "failed"; failure: Failure }
+  | { kind: "ready" };
+
+export type FromHandler = { token: string } & (
+  | { kind: "log"; text: string; stream: api.LogLine_Stream }
+  | { kind: "progress"; progress: api.ProgressReportInput }
+  | { kind: "activity" }
+  | { kind: "end"; report: Report }
+);
+
+export type Deliver = { key: string; consumer: string; count: number; event: api.Event };
+
+/** A delivery that a reader holds. */
+export interface Held {
+  key: string;
+  claim: Int32Array;
+  mark: api.DeliveryMark;
+  startTime: number;
+  interval: number;
+  extendTime: number;
+  isAborted: boolean;
+}
