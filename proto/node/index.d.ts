@@ -90,7 +90,7 @@ export class Client<Jobs = Record<string, any>> {
   /** Publishes an event, and returns its ID. */
   publish(name: string, payload?: unknown, options?: EventOptions): Promise<string>;
   /** Creates or updates the job, and keeps what an operator has added. The handler defaults to the name. */
-  applyJob(name: Name<Jobs>, options?: JobOptions): Promise<api.Job>;
+  applyJob(name: Name<Jobs>, options?: JobOptions & { replace?: boolean }): Promise<api.Job>;
   /** Like `applyJob`, but leaves an existing job as it is. */
   ensureJob(name: Name<Jobs>, options?: JobOptions): Promise<api.Job>;
   /** Creates the consumer of these event patterns, or replaces its definition. It keeps its position. */
@@ -106,7 +106,7 @@ export class Client<Jobs = Record<string, any>> {
 }
 
 export interface ServiceOptions extends ConnectionOptions {
-  /** How many handlers run at the same time; in a runner, for each consumer. The default is 1. */
+  /** How many handlers run at the same time. The default is 4, or in a runner, 1 for each consumer. */
   concurrency?: number;
   /** The time that running handlers get after `stop`. The default is 30 seconds. */
   drainTime?: Duration;

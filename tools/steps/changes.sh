@@ -15,6 +15,7 @@ watched_paths=(
   'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
   'py-library: 'docs/guides/python-jobs.md
+  'node: '{proto/node,docs/guides/node.md,Tests/InteropTests/library/test_node.py}
   'django: '{proto/python,docs/guides/django.md,Tests/InteropTests/django-tasks}
   'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}
   'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}

@@ -56,6 +56,7 @@ step_setup() {
   ! is_selected hosts || ! is_root || flags+=(--emulator)
   ! is_selected languages || flags+=(--languages)
   ! is_selected django || flags+=(--django)
+  ! is_selected node || flags+=(--node)
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
   tools/setup "${flags[@]}"
@@ -176,6 +177,13 @@ describe py-library slow clients "the Python library: its wheel, the guide's pro
 step_py_library() {
   python_tests library
   [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions
+}
+
+describe node slow clients "the Node.js package: ESLint, tsc, and its archive on real nodes with Node.js 18" \
+  "the newest Node.js"
+step_node() {
+  PATH=$PWD/.venv-node/old/bin:$PATH python_tests library test_node
+  [ "$full" = no ] || PATH=$PWD/.venv-node/new/bin:$PATH python_tests library test_node.Package
 }
 
 describe django slow clients "the guide's Django application on PostgreSQL: a database restart, a deploy, a killed leader"

@@ -7,7 +7,7 @@ import unittest
 
 from grpc import StatusCode
 from library_case import Case, guide, run
-from nodes import BIN, LOCAL_CONFIG, Cluster, eventually
+from nodes import BIN, LOCAL_CONFIG, ROOT, Cluster, eventually
 
 import carillon
 from carillon import api
@@ -23,12 +23,6 @@ for _ in range(5):
 [thread] = [one for one in threading.enumerate() if one.name == "carillon_members"]
 del client
 thread.join()
-"""
-#: Runs the guide's worker, and prints the URLs that it could switch to.
-NODE_WORKER = """
-import { avoid, currentNode } from "./members.mjs";
-import("./worker.mjs");
-process.on("SIGUSR2", () => console.log(Array.from("123456", () => (avoid(currentNode()), currentNode())).join()));
 """
 
 
@@ -100,9 +94,11 @@ class MemberCase(Case):
         self.client = self.enterContext(carillon.Client(cluster.addresses))
         self.work({"python": lambda c: c.payload["n"] == 1 or self.release.wait(120)})
         self.addCleanup(self.release.set)
-        self.write(guide("node") | {"main.mjs": NODE_WORKER})
-        urls = {"CARILLON_URLS": f"http://127.0.0.1:{self.first.console_port}"}
-        self.script = cluster.spawn("script", "node", "main.mjs", environment=urls)
+        self.write(guide("node"))
+        (self.folder / "node_modules").mkdir()
+        (self.folder / "node_modules/carillon").symlink_to(ROOT / "proto/node")
+        endpoints = {"CARILLON_ENDPOINTS": self.first.address}
+        self.script = cluster.spawn("script", "node", "worker.mjs", environment=endpoints)
         self.worker = cluster.add_worker("host")
         self.client.ensure_job("command", command="true")
         self.all_work()
@@ -116,11 +112,10 @@ class MemberCase(Case):
         self.cluster.start()
 
         def is_known():
-            self.script.send_signal(signal.SIGUSR2)
             return all(
                 self.client._nodes.members.states.get(node.address) == "healthy"
                 and node.address in (self.folder / "host/members").read_text()
-                and f":{node.console_port}" in self.script.output()
+                and f"pid={self.script.pid}," in run("ss", "-Htnp", "dst", node.address)
                 for node in added
             )
 

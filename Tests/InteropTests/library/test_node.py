@@ -1,72 +1,110 @@
-"""The client and the worker of docs/guides/node.md, and the plain logs that the worker sends."""
+"""Lints the Node.js package, installs its archive outside the checkout, and runs it on real nodes."""
 
+import json
+import shutil
+import signal
 import subprocess
+import tempfile
+import unittest
+from pathlib import Path
 
-from library_case import Case, guide
-from nodes import eventually
-from rest_api import API
+from library_case import Case, guide, run
+from nodes import LOCAL_CONFIG, ROOT, Cluster
 
 import carillon
-from carillon import api
+
+SOURCE, TOOLS = ROOT / "proto/node", ROOT / ".venv-node/new"
+TSC = TOOLS / "bin/node", TOOLS / "lib/node_modules/typescript/bin/tsc"
+ESLINT = TOOLS / "bin/node", TOOLS / "lib/node_modules/eslint/bin/eslint.js"
 
 
-class Node(Case):
-    def test_the_programs_outlast_the_leader(self):
-        self.write(guide("node"))
-        nodes = [self.cluster.nodes[name] for name in self.cluster.roles()]
-        urls = ",".join(f"http://127.0.0.1:{node.console_port}" for node in nodes)
-        env = self.cluster.client_environment() | {"CARILLON_URLS": urls}
+class Source(unittest.TestCase):
+    def test_eslint_finds_nothing(self):
+        run(*ESLINT, "--max-warnings=0", cwd=SOURCE)
+
+    def test_the_source_agrees_with_its_types(self):
+        run(*TSC, cwd=SOURCE)
+
+    def test_both_libraries_have_the_same_version(self):
+        package = json.loads((SOURCE / "package.json").read_text())
+        self.assertEqual(package["version"], carillon.__version__)
+
+
+class Package(Case):
+    @classmethod
+    def setUpClass(cls):
+        cls.project = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        for name, text in (guide("node") | {"package.json": "{}"}).items():
+            (cls.project / name).write_text(text)
+        npm = "npm", "--offline", "--no-audit", "--no-update-notifier", "--cache=cache"
+        archive = run(*npm, "pack", SOURCE, cwd=cls.project).strip()
+        run(*npm, "install", f"./{archive}", cwd=cls.project)
+        cls.tests = shutil.copytree(SOURCE / "test", cls.project / "node_modules/carillon/test")
+
+    def node(self, file, *arguments, **variables):
+        """Starts a program, which is killed if it hangs."""
+        command = "timeout", "--foreground", "-sKILL", "120", "node", self.project / file
+        env = self.cluster.client_environment() | variables
+        pipes = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+        process = self.spawn(*command, *map(str, arguments), env=env, **pipes)
+        self.addCleanup(process.wait)
+        self.addCleanup(process.terminate)
+        return process
+
+    def check(self, process, status=0, text=""):
+        output = process.stderr.read() + process.stdout.read()
+        self.assertEqual(process.wait(), status, output)
+        self.assertIn(text, output)
+
+    def test_the_packages_own_tests_pass(self):
+        self.cluster.ctl("secret", "set", "node-key", stdin="open-sesame")
+        env = self.cluster.client_environment() | {"CARILLON_SOURCE": str(ROOT)}
+        for file in sorted(self.tests.glob("*.js")):
+            with self.subTest(file.name):
+                output = run("timeout", "-sKILL", 120, "node", file, env=env)
+                self.assertRegex(output, r"pass [1-9]")
+
+    def test_the_installed_types_need_no_other_package(self):
+        options = "--strict", "--noEmit", "--module", "node16", "--skipDefaultLibCheck"
+        run(*TSC, *options, "typed.mts", cwd=self.project)
+
+    def test_the_guides_programs_outlast_the_silence_of_their_only_endpoint(self):
+        leader, *others = (self.cluster.nodes[name] for name in self.cluster.roles())
+        self.client.apply_consumer("audit", "ticket.*")
+        self.client.publish("ticket.closed", {"n": 1})
+        worker = self.node("worker.mjs", CARILLON_ENDPOINTS=leader.address)
+        audit = self.node("audit.cjs", CARILLON_ENDPOINTS=leader.address)
+        self.assertEqual(audit.stdout.readline(), "ticket.closed 1\n")
         numbers = range(1, 21)
-        worker = self.spawn("node", "worker.mjs", env=env)
-        self.client.apply_job("new-ticket")
-
-        def started(milliseconds, **options):
-            id = self.client.enqueue("new-ticket", {"n": milliseconds}, retries=0, **options)
-            eventually("a log", lambda: self.client.execution(id, logs=True).logs)
-            return id
-
-        long = started(600_000)
-        command = "timeout", "120", "node", "client.mjs", *map(str, numbers)
-        client = self.spawn(*command, env=env, stdout=subprocess.PIPE)
-        self.addCleanup(self.cluster.start)
+        client = self.node("client.mjs", *numbers, CARILLON_ENDPOINTS=leader.address)
+        self.addCleanup(leader.send_signal, signal.SIGCONT)
         for n in numbers:
-            self.assertEqual(client.stdout.readline(), f'COMPLETED {{"ticket":{n}}}\n')
-            if n == 5:
-                nodes[0].kill()
-        ended = [
-            self.ended(one.id) for one in self.client.executions(job="new-ticket") if one.id != long
-        ]
-        self.assertCountEqual(
-            [one.logs for one in ended], [f"opening ticket {n}\n" for n in numbers]
-        )
-        self.client.cancel(long)
-        late, failed, last = started(600_000, timeout=2), started(0), started(1000)
-        worker.terminate()
-        outcomes = {long: "CANCELLED", late: "TIMEOUT", failed: "FAILED", last: "COMPLETED"}
-        for id, outcome in outcomes.items():
-            [attempt] = self.ended(id).attempts
-            self.assertEqual(api.Attempt.Outcome.Name(attempt.outcome), outcome)
-        self.assertEqual(worker.wait(30), 0)
+            self.assertEqual(client.stdout.readline(), f"{{ ticket: {n} }}\n")
+            if n == 10:
+                leader.send_signal(signal.SIGSTOP)
+        self.check(client)
+        self.client = self.enterContext(carillon.Client([node.address for node in others]))
+        logs = [self.ended(one.id).logs for one in self.client.executions(job="new-ticket")]
+        self.assertCountEqual(logs, [f"opening ticket {n}\n" for n in numbers])
+        self.client.publish("ticket.closed", {"n": 2})
+        self.assertIn("ticket.closed 2\n", audit.stdout)
+        for process in worker, audit:
+            process.terminate()
+            self.check(process)
 
-    def test_plain_text_becomes_lines(self):
-        rest, id = API(self.cluster.nodes["n1"].console_port), self.begin("plain")
-        hello = {"name": "plain", "capacity": 1, "handlers": [{"name": "plain"}]}
-        session = rest.ok("POST", "/sessions", hello)["welcome"]["session"]
-        [lease] = rest.ok("POST", f"/sessions/{session}:lease", {})["leases"]
-
-        def append(**fields):
-            chunk = api.LogChunk(execution=id, token=int(lease["token"]), **fields)
-            request = api.AppendLogsRequest(session=session, chunk=chunk)
-            return self.client.call(api.WorkerService.AppendLogs, request).next_offset
-
-        [offset] = {append(text="ä\r\n\nb\n") for _ in range(2)}
-        offset = append(text="c", standard_error=True, offset=offset)
-        lines = rest.ok("GET", f"/executions/{id}/logs")["lines"]
-        self.assertEqual(
-            [(line.get("text", ""), line["stream"]) for line in lines if line["time"]],
-            [("ä", "STDOUT"), ("", "STDOUT"), ("b", "STDOUT"), ("c", "STDERR")],
-        )
-        for fields in {"text": "\n" * 10_001}, {"text": "x" * 65_537}, {"text": "x", "data": b"x"}:
-            self.assertRaisesRegex(carillon.Error, "text", append, offset=offset, **fields)
-        self.assertEqual(append(text=("x" * 5 + "\n") * 10_000, offset=offset), offset + 60_000)
-        rest.ok("POST", f"/sessions/{session}:close", {})
+    def test_tls_with_a_token_and_with_a_certificate(self):
+        flags = "--config", LOCAL_CONFIG, "--workers", 0
+        cluster = self.cluster = self.enterContext(Cluster(1, *flags, tls=True)).start()
+        pki = cluster.directory / "pki"
+        cluster.ctl("cert", "init", pki, "--node=n1=127.0.0.1", "--client", "ci")
+        token = cluster.ctl("access", "grant", "w", "worker", "-o", "name")
+        cluster.ctl("access", "grant", "ci", "admin", "--certificate", pki / "ci")
+        cluster.ctl("access", "enable")
+        self.check(self.node("worker.mjs"), 1, "UNAUTHENTICATED")
+        self.node("worker.mjs", CARILLON_TOKEN=token)
+        files = {f"CARILLON_TLS_{x.upper()}": pki / f"ci/{x}.pem" for x in ("certificate", "key")}
+        self.check(self.node("client.mjs", 7, **files), 0, "{ ticket: 7 }")
+        cluster.ctl("cert", "init", "other", "--node=n1=127.0.0.1")
+        other = cluster.directory / "other/authority.pem"
+        stranger = self.node("client.mjs", CARILLON_TLS_AUTHORITY=other)
+        self.assertTrue(any("certificate" in line for line in stranger.stderr))

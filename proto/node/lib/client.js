@@ -4,6 +4,7 @@
 const { randomUUID } = require("node:crypto");
 const { methods } = require("../api/schema");
 const { Caller } = require("./cluster/caller");
+const { merged, takeRecord } = require("./declared");
 const { CarillonError, ExecutionFailed, rejectUnknown } = require("./errors");
 const { quoted } = require("./text");
 const { milliseconds, sleep, toSeconds } = require("./time");
@@ -151,18 +152,20 @@ class Client {
   }
 
   /** @type {types.Client["applyJob"]} */
-  async applyJob(name, options = {}) {
+  async applyJob(name, { replace, ...options } = {}) {
     const { fields, call } = split(options);
-    const { items } = await this.call("ApplyJobs", { jobs: [jobOf(name, fields)] }, call);
+    const found = replace ? undefined : await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
+    const { items } = await this.call("ApplyJobs", { jobs: [merged(jobOf(name, fields), found)] }, call);
     const job = /** @type {api.Job} */ (items[0].after);
     job.warnings.forEach(this.#caller.warn);
+    takeRecord(job);
     return job;
   }
 
   /** @type {types.Client["ensureJob"]} */
   async ensureJob(name, options = {}) {
     const { fields, call } = split(options);
-    const created = await this.call("CreateJob", { job: jobOf(name, fields) }, call).catch(ignoreExisting);
+    const created = await this.call("CreateJob", { job: jobOf(name, fields) }, call).catch(ignore("ALREADY_EXISTS"));
     return created ?? this.call("GetJob", { job: name }, call);
   }
 
@@ -170,7 +173,7 @@ class Client {
   async applyConsumer(name, events, options = {}) {
     const { fields, call } = split(options);
     const consumer = { ...fields, name, filter: { ...fields.filter, names: [events].flat() } };
-    const created = await this.call("CreateConsumer", { consumer }, call).catch(ignoreExisting);
+    const created = await this.call("CreateConsumer", { consumer }, call).catch(ignore("ALREADY_EXISTS"));
     const update = { ...consumer, startOffset: undefined, startTime: undefined };
     return created ?? this.call("UpdateConsumer", { consumer: update }, call);
   }
@@ -184,9 +187,9 @@ class Client {
 /** @param {string} name @param {api.JobInput} fields */
 const jobOf = (name, fields) => ({ handler: fields.command || fields.steps ? "" : name, ...fields, name });
 
-/** @param {CarillonError} error @returns {undefined} */
-function ignoreExisting(error) {
-  if (error.code !== "ALREADY_EXISTS") throw error;
-}
+/** @param {string} code @returns {(error: CarillonError) => undefined} */
+const ignore = (code) => (error) => {
+  if (error.code !== code) throw error;
+};
 
 module.exports = { Client };

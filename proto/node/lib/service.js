@@ -19,6 +19,8 @@ class Service extends EventEmitter {
   #handlers = new Map();
   /** @type {((input: Input, next: () => Promise<unknown>) => unknown)[]} */
   #hooks = [];
+  /** @type {Map<string, AbortController>} */
+  #running = new Map();
   /** @type {threads.Worker | undefined} */
   #thread;
   /** @type {Promise<unknown> | undefined} */
@@ -64,6 +66,24 @@ class Service extends EventEmitter {
   }
 
   /**
+   * Runs work with a signal that the background thread can abort by the key.
+   * @protected
+   * @template T
+   * @param {string} key
+   * @param {(signal: AbortSignal) => Promise<T>} work
+   */
+  abortable(key, work) {
+    const controller = new AbortController();
+    this.#running.set(key, controller);
+    return work(controller.signal).finally(() => this.#running.delete(key));
+  }
+
+  /** @param {string} key @param {string} why */
+  #abort(key, why) {
+    this.#running.get(key)?.abort(new DOMException(why, "AbortError"));
+  }
+
+  /**
    * Calls a handler inside the hooks.
    * @protected
    * @param {string} name
@@ -97,6 +117,7 @@ class Service extends EventEmitter {
     thread.on("error", (error) => (failure = error));
     thread.on("message", (message) => {
       if (message.kind === "ping") this.post({ kind: "pong" });
+      else if (message.kind === "abort") this.#abort(message.key, message.why);
       else if (message.kind === "warning") caller.warn(message.text);
       else if (message.kind === "refused") failure = new CarillonError(message.code, message.text, message);
       else receive(message, caller);
@@ -106,6 +127,7 @@ class Service extends EventEmitter {
     if (handleSignals) for (const name of SIGNALS) process.on(name, onSignal);
     await (this.#ended = new Promise((resolve) => thread.on("exit", resolve)));
     for (const name of SIGNALS) process.off(name, onSignal);
+    for (const key of this.#running.keys()) this.#abort(key, "the connection to the cluster has ended");
     this.#thread = undefined;
     caller.close();
     if (failure) throw failure;

@@ -36,7 +36,7 @@ class Reader {
   async run() {
     const { consumer, link } = this;
     const options = { poll: POLL_SECONDS + 3, isRaw: true, signal: this.#fetching.signal };
-    setInterval(() => this.#tick(), TICK_SECONDS * 1000);
+    setInterval(() => this.#tick(), TICK_SECONDS * 1000).unref();
     while (this.#stopTime === Infinity) {
       const count = Math.min(this.limits.concurrency - this.#held.size, MAX_BATCH);
       if (count <= 0 || link.isBlocked) {
@@ -56,7 +56,7 @@ class Reader {
   /** @param {number} seconds The time that running handlers get. */
   stop(seconds) {
     this.#stopTime = Math.min(this.#stopTime, now() + seconds);
-    setTimeout(() => this.#fetching.abort(), GOODBYE_SECONDS * 1000);
+    setTimeout(() => this.#fetching.abort(), GOODBYE_SECONDS * 1000).unref();
   }
 
   async drain() {

@@ -11,7 +11,7 @@ const { toSeconds } = require("../time");
 class Reject extends Error {
   name = "Reject";
 
-  /** @param {{ delay?: Duration, final?: boolean }} options */
+  /** @param {string} reason @param {{ delay?: Duration, final?: boolean }} options */
   constructor(reason = "", { delay, final = false } = {}) {
     super(reason);
     this.delay = delay === undefined ? undefined : toSeconds(delay, "delay");
@@ -24,8 +24,6 @@ class Reject extends Error {
 
 /** @extends {Service<Delivery>} */
 class ConsumerRunner extends Service {
-  /** @type {Map<string, AbortController>} */
-  #running = new Map();
   #maxTime;
 
   /** @param {ConsumerRunnerOptions} options */
@@ -37,28 +35,24 @@ class ConsumerRunner extends Service {
 
   run() {
     return this.serve(require.resolve("./thread"), { maxTime: this.#maxTime }, (message, caller) => {
-      if (message.kind === "abort") this.#running.get(message.key)?.abort(new DOMException(message.why, "AbortError"));
-      else if (take(message.claim)) void this.#process(message, caller);
+      if (take(message.claim)) void this.abortable(message.key, (signal) => this.#process(message, caller, signal));
     });
   }
 
-  /** @param {Deliver} message @param {Caller} caller */
-  async #process({ key, consumer, count, event: raw }, caller) {
-    const controller = new AbortController();
-    this.#running.set(key, controller);
+  /** @param {Deliver} message @param {Caller} caller @param {AbortSignal} signal */
+  async #process({ consumer, count, event: raw }, caller, signal) {
     const { name, id, offset, time = new Date(0), source, replayed, headers } = raw;
     let rejection;
     try {
       const payload = contentOf(raw.payload, raw.contentType, {});
       const event = { name, id, offset, time, source, key: raw.key, count: 1, replayed, headers, payload };
-      await this.invoke(consumer, { consumer, event, count, signal: controller.signal });
+      await this.invoke(consumer, { consumer, event, count, signal });
     } catch (error) {
       const { message, details } = describe(error);
       rejection = { reason: sendable(message, 512) };
       if (error instanceof Reject) Object.assign(rejection, { delay: error.delay, final: error.final });
-      else if (!controller.signal.aborted) caller.warn(`consumer ${consumer} failed at event ${id}: ${details}`);
+      else if (!signal.aborted) caller.warn(`consumer ${consumer} failed at event ${id}: ${details}`);
     }
-    this.#running.delete(key);
     this.post({ kind: "end", consumer, offset, rejection });
   }
 }

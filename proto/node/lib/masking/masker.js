@@ -26,7 +26,7 @@ class Masker {
   text(text, keys = new patterns.PrivateKeys(), isCut = false) {
     const hidden = [...secrets.find(this.#forms, text), ...(isCut ? secrets.beginnings(this.#forms, text) : [])];
     for (const { 0: line, index } of text.matchAll(LINE)) {
-      const defaults = this.#policy.defaults === false ? [] : [patterns.find(line), commands.find(line), keys.find(line)];
+      const defaults = this.#policy.defaults === false ? [] : [patterns, commands, keys].map((one) => one.find(line));
       for (const found of [rules.find(this.#policy.rules ?? [], line), ...defaults]) {
         for (const [start, end] of found) hidden.push([index + start, index + end]);
       }
@@ -39,14 +39,18 @@ class Masker {
     return hide(text, [...secrets.find(this.#forms, text)]);
   }
 
+  get knowsSecrets() {
+    return this.#forms.size > 0;
+  }
+
   /** @param {Uint8Array} bytes */
   hasSecret(bytes) {
-    return this.#forms.size > 0 && !secrets.find(this.#forms, Buffer.from(bytes).toString()).next().done;
+    return this.knowsSecrets && !secrets.find(this.#forms, Buffer.from(bytes).toString()).next().done;
   }
 
   /** Like `secrets`, but keeps the JSON valid. @param {string} text */
   json(text) {
-    return this.#forms.size > 0 ? stringify(this.#value(parse(text), false), "the value") : text;
+    return this.knowsSecrets ? stringify(this.#value(parse(text), false), "the value") : text;
   }
 
   /** @param {unknown} value @param {boolean} isSecret @returns {unknown} */

@@ -44,7 +44,8 @@ class Line {
     if (--this.stepsLeft < 0) throw new RangeError("the rules take too many steps");
     const { kind, parts } = part;
     const step = (/** @type {bigint} */ at, /** @type {Part} */ one) => this.#move(one, at, isBackwards);
-    if (kind === "character") return isBackwards ? (from >> 1n) & this.#places(part) : (from & this.#places(part)) << 1n;
+    if (kind === "character" && isBackwards) return (from >> 1n) & this.#places(part);
+    if (kind === "character") return (from & this.#places(part)) << 1n;
     if (kind === "sequence") return isBackwards ? parts.reduceRight(step, from) : parts.reduce(step, from);
     if (kind === "choice") return parts.reduce((all, one) => all | step(from, one), 0n);
     if (kind !== "star") return from & this.#places(part);

@@ -55,7 +55,8 @@ function* quotedByShells(text) {
   for (const unprintable of [/\p{Cc}/gu, /[^ -~]/gu]) {
     yield text.replace(/['\\]/g, "\\$&").replace(unprintable, (one) => {
       const letter = "abtnvfrE"["\x07\b\t\n\v\f\r\x1b".indexOf(one)];
-      return letter ? `\\${letter}` : Buffer.from(one).toString("latin1").replace(/./gs, (byte) => `\\${code(byte, 8, 3)}`);
+      if (letter) return `\\${letter}`;
+      return Buffer.from(one).toString("latin1").replace(/./gs, (byte) => `\\${code(byte, 8, 3)}`);
     });
   }
 }

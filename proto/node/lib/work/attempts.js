@@ -59,7 +59,7 @@ class Attempts {
    */
   handBack(attempt, why, now) {
     if (!take(attempt.claim)) return;
-    this.post({ kind: "abort", token: attempt.id.token, why });
+    this.post({ kind: "abort", key: attempt.id.token, why });
     this.#conclude(attempt, failure("INTERRUPTED", why, "NOT_STARTED"), now);
   }
 
@@ -73,7 +73,7 @@ class Attempts {
     if (!attempt.end && stop.fail?.outcome === "INTERRUPTED") this.handBack(attempt, why, now);
     if (attempt.stop || attempt.end) return;
     attempt.stop = stop;
-    this.post({ kind: "abort", token: attempt.id.token, why });
+    this.post({ kind: "abort", key: attempt.id.token, why });
     if (take(attempt.claim)) this.#conclude(attempt, stop, now);
   }
 

@@ -29,8 +29,9 @@ function makeContext(secrets, output, outcome) {
     if (!value) throw new Error(`the job has no secret ${quoted(name)}: add it to the job's "secrets"`);
     return Buffer.from(value);
   };
+  const levels = { info: printer("STDOUT"), warn: printer("STDERR"), error: printer("STDERR") };
   return {
-    log: Object.assign(printer("STDOUT"), { info: printer("STDOUT"), warn: printer("STDERR"), error: printer("STDERR") }),
+    log: Object.assign(printer("STDOUT"), levels),
     secret: (name) => secretBytes(name).toString(),
     secretBytes,
     progress(percent, message = "") {

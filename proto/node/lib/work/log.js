@@ -66,8 +66,8 @@ class Log {
     this.#isClosed = true;
     if (this.#omitted > 0) {
       this.#trim(this.limit - this.#written - GAP_LINE_BYTES);
-      const droppedBytes = this.#omitted;
-      const text = `${droppedBytes} bytes of output were omitted here because the log is limited to ${this.limit} bytes`;
+      const [droppedBytes, limit] = [this.#omitted, this.limit];
+      const text = `${droppedBytes} bytes of output were omitted here because the log is limited to ${limit} bytes`;
       const time = this.#tail?.[0]?.time ?? new Date();
       this.#append({ text, stream: "SYSTEM", time, droppedBytes, size: text.length + 1 });
     }

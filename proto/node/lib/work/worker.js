@@ -8,7 +8,7 @@ const { take } = require("../claim");
 const { Masker } = require("../masking/masker");
 const { Service } = require("../service");
 const { describe } = require("../text");
-const { capture, captured } = require("./capture");
+const { capture } = require("./capture");
 const { makeContext } = require("./context");
 const { fetchSecrets, readInputs } = require("./inputs");
 const { Outcome } = require("./outcome");
@@ -17,14 +17,12 @@ const { failure } = require("./reports");
 
 /** @extends {Service<Context>} */
 class Worker extends Service {
-  /** @type {Map<string, AbortController>} */
-  #running = new Map();
   #description;
   #capturesOutput;
 
   /** @param {WorkerOptions} options */
   constructor({ handlers = {}, name, queues, labels, module, captureOutput = true, ...options } = {}) {
-    super(options);
+    super({ ...options, concurrency: options.concurrency ?? 4 });
     const host = hostname();
     name ??= `${host}-${process.pid}`;
     const hello = { name, version, host, process: process.pid, queues, labels: { host, ...labels } };
@@ -34,10 +32,8 @@ class Worker extends Service {
   }
 
   async run() {
-    if (this.#capturesOutput) capture();
     await this.serve(require.resolve("./thread"), this.#description, (/** @type {ToHandler} */ message, caller) => {
       if (message.kind === "start") void this.#start(message, caller);
-      if (message.kind === "abort") this.#running.get(message.token)?.abort(new DOMException(message.why, "AbortError"));
       if (message.kind === "failed") this.emit("failed", message.failure);
       if (message.kind === "ready") this.emit("ready");
     });
@@ -45,12 +41,10 @@ class Worker extends Service {
 
   /** @param {Start} start @param {Caller} caller */
   async #start(start, caller) {
-    const [{ token }, controller] = [start.lease, new AbortController()];
-    this.#running.set(token, controller);
-    const report = await this.#perform(start, caller, controller.signal).catch((error) =>
+    const { token } = start.lease;
+    const report = await this.abortable(token, (signal) => this.#perform(start, caller, signal)).catch((error) =>
       failure("FAILED", `cannot start the handler: ${describe(error).message}`, "NOT_STARTED"),
     );
-    this.#running.delete(token);
     if (report) this.post({ kind: "end", token, report });
   }
 
@@ -70,7 +64,7 @@ class Worker extends Service {
     if (!take(claim)) return undefined;
     try {
       const invoke = () => this.invoke(lease.handler, context);
-      return outcome.returned(await (this.#capturesOutput ? captured.run(output, invoke) : invoke()));
+      return outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
     } catch (error) {
       const { message, details } = describe(error);
       output.write(`${details}\n`, "STDERR");

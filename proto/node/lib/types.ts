@@ -27,7 +27,7 @@ export type Start = { kind: "start"; lease: api.Lease; session: string; claim: I
 
 export type ToHandler =
   | Start
-  | { kind: "abort"; token: string; why: string }
+  | { kind: "abort"; key: string; why: string }
   | { kind: "failed"; failure: Failure }
   | { kind: "ready" };
 
