@@ -6,6 +6,7 @@ import signal
 import subprocess
 import tempfile
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from library_case import Case, guide, run
@@ -16,14 +17,22 @@ import carillon
 SOURCE, TOOLS = ROOT / "proto/node", ROOT / ".venv-node/new"
 TSC = TOOLS / "bin/node", TOOLS / "lib/node_modules/typescript/bin/tsc"
 ESLINT = TOOLS / "bin/node", TOOLS / "lib/node_modules/eslint/bin/eslint.js"
+checks = {}
+
+
+def setUpModule():
+    """The linters run in the background, because the tests with real nodes mostly wait."""
+    pool = unittest.enterModuleContext(ThreadPoolExecutor(1))
+    checks["eslint"] = pool.submit(run, "nice", *ESLINT, "--max-warnings=0", cwd=SOURCE)
+    checks["tsc"] = pool.submit(run, "nice", *TSC, cwd=SOURCE)
 
 
 class Source(unittest.TestCase):
     def test_eslint_finds_nothing(self):
-        run(*ESLINT, "--max-warnings=0", cwd=SOURCE)
+        checks["eslint"].result()
 
     def test_the_source_agrees_with_its_types(self):
-        run(*TSC, cwd=SOURCE)
+        checks["tsc"].result()
 
     def test_both_libraries_have_the_same_version(self):
         package = json.loads((SOURCE / "package.json").read_text())
