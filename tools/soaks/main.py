@@ -12,6 +12,7 @@ from typing import NoReturn
 import backlog
 import failover
 import level
+import replace
 import rest_flood
 import starved
 import workers
@@ -26,6 +27,7 @@ RUNS = {
     "starved": starved,
     "failover": failover,
     "flood": rest_flood,
+    "replace": replace,
 }
 PROGRAMS = ("clusterd", "clusterctl", "bench")
 

@@ -137,6 +137,7 @@ public struct Replica: Sendable {
     case .message(let message, let payloads): receive(message, payloads)
     case .persisted(let mark): raftStep(.persisted(mark))
     case .disk(let level): disk(level)
+    case .spareSpace(let bytes): space.spare = bytes
     case .endOfTurn: endTurn()
     case .timer: timer()
     case .resume: break

@@ -341,6 +341,11 @@ class CallStream: HTTP2.Stream {
     static let throttle = Pauses(rawValue: 2)
   }
 
+  final func widenWindow() {
+    connection?.widenWindow(self)
+    wantsFlush()
+  }
+
   final func pause(for cause: Pauses = .owner) { pauses.insert(cause) }
 
   final func resume(after cause: Pauses = .owner) {

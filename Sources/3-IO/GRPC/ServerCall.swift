@@ -112,6 +112,8 @@ public struct ServerCall: Hashable {
   public func pause() { stream.pause() }
   /// Resumes delivery, starting immediately with the messages that arrived during the pause.
   public func resume() { stream.resume() }
+  /// Lets a trusted client send a whole `ServerOptions.connectionWindow` ahead, to fill a distant link.
+  public func widenWindow() { stream.widenWindow() }
 
   // MARK: From outside the handler
 

@@ -90,6 +90,13 @@ extension Connection {
     unsafe nghttp2_session_consume_stream(session, stream.id, count)
   }
 
+  /// Makes the stream's window as large as the connection's.
+  public final func widenWindow(_ stream: Stream) {
+    guard stream.connection != nil else { return }
+    unsafe nghttp2_session_set_local_window_size(
+      session, UInt8(NGHTTP2_FLAG_NONE.rawValue), stream.id, limits.connectionWindow)
+  }
+
   // MARK: Writing
 
   /// Writes all pending output, usually in one write. Call it at the end of a turn.

@@ -164,6 +164,7 @@ extension ClusterService {
     if member.impairment == .unspecified { member.impairment = known.impairment }
     if let seen = known.seenTime { member.seenTime = seen }
     if let duration = known.roundTrip { member.roundTrip = duration }
+    member.remaining = known.remaining ?? member.remaining
     member.snapshotPercent = max(member.snapshotPercent, known.snapshotPercent)
     member.agreedIndex = max(member.agreedIndex, known.agreedIndex)
   }
@@ -257,6 +258,7 @@ extension ClusterService {
     result.agreedIndex = member.agreed.rawValue
     result.sinceTime = member.since == .epoch ? nil : member.since
     result.snapshotPercent = UInt32(member.snapshotPercent ?? 0)
+    result.remaining = member.remaining
     result.roundTrip = member.roundTrip
     result.impairment = member.impairment
     if let silence = member.silence { result.seenTime = Node.wallClock - silence }

@@ -16,6 +16,8 @@ public final class Simulation {
   let mix: FaultMix
   /// Makes every snapshot stream fail. Used by directed tests.
   var breaksSnapshots = false
+  /// Makes every snapshot stream take this much longer. Used by directed tests.
+  var snapshotDelay = TimeSpan.zero
   var random: RandomStreams
 
   var nodes: [SimulatedNode] = []

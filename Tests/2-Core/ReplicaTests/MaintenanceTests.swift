@@ -127,32 +127,6 @@ import Units
     #expect(replica.leadership.pushes.pushes.isEmpty)
   }
 
-  /// The log is kept for a receiver that never finishes, up to a limit, and is then compacted.
-  @Test func unfinishedSnapshotKeepsTheLogOnlyUpToALimit() throws {
-    let simulation = Simulation.withoutFaults { $0.limits.streamEntries = 60 }
-    simulation.advance(by: .seconds(2))
-    let position = try #require(simulation.leader)
-    let replica = try #require(simulation.nodes[position].replica)
-    let index = replica.machine.index
-    let meta = try #require(replica.raft.snapshotMeta(at: index))
-    simulation.nodes[position].replica?.snapshots.checkpoint = Snapshots.Checkpoint(
-      id: CheckpointID(77), meta: meta, peers: [NodeID(9)], isMade: true,
-      logged: replica.store.logged)
-    func ask(_ count: Int) {
-      for _ in 0..<count {
-        simulation.ask(Command(CommandHeader(.tick)), .setup)
-        simulation.advance(by: .milliseconds(20))
-      }
-      simulation.advance(by: .seconds(1))
-    }
-    ask(40)
-    // The log is kept, since the receiver continues from that index.
-    #expect(try #require(simulation.nodes[position].replica).raft.base.index <= index)
-    ask(60)
-    #expect(try #require(simulation.nodes[position].replica).raft.base.index > index)
-    #expect(simulation.violation == nil)
-  }
-
   @Test func idleClusterFlushesNothing() throws {
     let simulation = Simulation.withoutFaults()
     simulation.advance(by: .seconds(5))

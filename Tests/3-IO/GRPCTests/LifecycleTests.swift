@@ -243,6 +243,19 @@ struct LifecycleTests {
     }
   }
 
+  /// The call is paused, so its end can only arrive if all of its 12 MiB fit into the window.
+  @Test func widenedWindowLetsAClientSendFarAhead() async throws {
+    try await LoopbackFixture.run { (fixture) async throws -> Void in
+      let messages = [Bytes](repeating: Bytes(repeating: 7, count: 1 << 20), count: 12)
+      async let result = fixture.stream("/t.T/Wait", messages, timeout: .seconds(30))
+      #expect(try await fixture.eventually { !$0.hanging.isEmpty })
+      try await fixture.on { $0.hanging[0].widenWindow() }
+      #expect(try await fixture.eventually { $0.hanging[0].stream.isRemoteClosed })
+      try await fixture.on { $0.hanging[0].finish() }
+      _ = try await result
+    }
+  }
+
   /// The server has sent everything and closed the stream while the client was paused. The client
   /// must still get all messages, and only then the end.
   @Test(arguments: TestSecurity.allCases)

@@ -49,11 +49,12 @@ extension Raft {
     configuration.index <= commitIndex && !configuration.configuration.isJoint
   }
 
-  /// Section 4.2.1: a node that would delay commits must not become a voter.
+  /// Section 4.2.1: a node that would delay commits must not become a voter. Under load, a distant
+  /// learner is always many entries behind, so it is enough to be less than an election timeout behind.
   private func isCaughtUp(_ slot: Int) -> Bool {
     let peer = tracker.peers[slot]
     return peer.state == .replicate
-      && peer.match.advanced(by: limits.catchUpEntries) >= commitIndex
+      && (peer.match.advanced(by: limits.catchUpEntries) >= commitIndex || now < peer.keepsUpUntil)
       && peer.isActive(at: now, within: limits.electionTimeout)
   }
 
@@ -103,8 +104,10 @@ extension Raft {
     guard isReady, isSettled, leaderState.transfer == nil, !mutations.contains(.leavesLearners)
     else { return }
     let current = configuration.configuration
-    for learner in current.learners where learner.promotes {
-      guard let slot = tracker.slot(of: learner.member.id), isCaughtUp(slot) else { continue }
+    for learner in current.learners {
+      guard let slot = tracker.slot(of: learner.member.id) else { continue }
+      tracker.peers[slot].updateGoal(commit: commitIndex, now: now, limits)
+      guard learner.promotes, isCaughtUp(slot) else { continue }
       let voters = current.voters.filter { $0.id != learner.replaces } + [learner.member]
       let others = current.learners.filter { $0.member.id != learner.member.id }
       guard rejection(voters: voters, learners: others) == nil else { continue }

@@ -42,6 +42,11 @@ struct Peer: Sendable {
   /// When the newest heartbeat with a measured response was sent, so that a duplicated response is
   /// not measured.
   var measuredAt = Monotonic.zero
+  /// The commit index that a learner has to reach in its current round, and when the round began
+  /// (section 4.2.1).
+  var goal: (index: LogIndex, at: Monotonic)?
+  /// Until this time, the learner counts as caught up because it has completed a round quickly.
+  var keepsUpUntil = Monotonic.zero
   /// Whether the member has granted this node's latest vote request, and (below) PreVote request.
   var hasVoted = false
   var hasPreVoted = false
@@ -101,6 +106,15 @@ struct Peer: Sendable {
     case .replicate:
       (!inflight.isFull(limits) && next <= log.last.index) || needsSnapshot(base: log.base.index)
     }
+  }
+
+  /// Begins a learner's next round if it has reached its goal.
+  mutating func updateGoal(commit: LogIndex, now: Monotonic, _ limits: Limits) {
+    if let goal {
+      guard match >= goal.index else { return }
+      keepsUpUntil = goal.at + limits.electionTimeout
+    }
+    goal = (commit, now)
   }
 
   mutating func measureRoundTrip(sentAt: Monotonic, now: Monotonic) {

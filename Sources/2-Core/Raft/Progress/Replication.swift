@@ -1,4 +1,4 @@
-internal import Units
+package import Units
 
 /// The leader's half of section 3.5, pipelined (section 10.2.1).
 extension Raft {
@@ -85,6 +85,12 @@ extension Raft {
     let isSuccessor = leaderState.transfer?.target == tracker.peers[slot].member.id
     commitAgreedEntries()
     if isSuccessor { retryTransfer() }
+  }
+
+  /// Records that an append has waited for its payloads until now. Heartbeats have overtaken it, so their
+  /// responses do not show that it was lost. Otherwise the whole window would be sent again.
+  package mutating func appendIsLate(to peer: NodeID, now: Monotonic) {
+    if let slot = tracker.slot(of: peer) { tracker.peers[slot].appendedAt = now }
   }
 
   /// Section 3.5: appends in flight may be lost, so the leader probes before it sends more.

@@ -39,6 +39,9 @@ public enum ReplicaInput: Sendable {
 
   /// How full this node's disk is. Until the first report the replica assumes a normal level.
   case disk(DiskLevel)
+  /// The free space above the low threshold. The log that is kept for a member that catches up may be as
+  /// large as this, so it takes at most half of the space that would be spare without it.
+  case spareSpace(ByteCount)
 
   // MARK: Time and turns
 

@@ -36,6 +36,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var applyCommands = 512
   /// The size of the recent payloads that are kept in memory. Older ones are read from the log.
   public var windowBytes = ByteCount.mebibytes(32)
+  /// The size at which a follower also drops committed payloads that it has not applied yet.
+  public var backlogBytes = 128 << 20
   /// The number of bytes requested in one read of the log.
   public var logReadBytes = 1 << 20
   /// The maximum number of concurrent store reads. Further reads are queued.
@@ -52,10 +54,9 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// The store is flushed after this many bytes of entries have been applied, regardless of what
   /// they changed. Records that are overwritten repeatedly produce a lot of log but little state.
   public var flushLogBytes = ByteCount.mebibytes(256)
-  /// The maximum amount of log that is kept for a member while a snapshot streams to it. Beyond
-  /// that the log is compacted, and the slow member needs another snapshot.
-  public var streamBytes = ByteCount.gibibytes(1)
-  public var streamEntries: UInt64 = 1_000_000
+  /// The maximum number of entries that are kept for a member that catches up from a snapshot. It bounds
+  /// the memory for their headers. Their bytes are bounded by `ReplicaInput.spareSpace`.
+  public var retainedEntries = 4_000_000
   /// The store is flushed after this many entries have been applied. Together with `tailEntries`,
   /// this bounds the length of the log, which the header ring must cover.
   public var flushEntries: UInt64 = 65_536

@@ -52,6 +52,7 @@ extension Replica {
         && !checkpoint.peers.contains(want.peer)
       {
         checkpoint.peers.append(want.peer)
+        keepLog(after: checkpoint, for: want.peer)
         if checkpoint.isMade { stream(checkpoint, to: want.peer) }
       }
       let peers = checkpoint.peers
@@ -80,8 +81,9 @@ extension Replica {
     flush()
     snapshots.lastID += 1
     let id = CheckpointID(snapshots.lastID)
-    snapshots.checkpoint = Snapshots.Checkpoint(
-      id: id, meta: meta, peers: peers, logged: store.logged)
+    let checkpoint = Snapshots.Checkpoint(id: id, meta: meta, peers: peers, logged: store.logged)
+    snapshots.checkpoint = checkpoint
+    for peer in peers { keepLog(after: checkpoint, for: peer) }
     snapshots.wanted.removeAll { peers.contains($0.peer) }
     effects.append(.checkpoint(id, meta))
   }
@@ -126,6 +128,7 @@ extension Replica {
       leadership.snapshotArrived(at: peer)
     } else if isLeader {
       leadership.snapshotFailed(to: peer, at: now)
+      leadership.catchUps.removeAll { $0.peer == peer }
     }
     raftStep(.snapshotSent(to: peer, position))
   }

@@ -68,6 +68,7 @@ struct Leadership: Sendable {
 
   // Members.
   var membership: MembershipWork?
+  var catchUps: [CatchUp] = []
   /// The member records that needed no change under the configuration at this index. They are
   /// remembered so that they are not checked again in every turn.
   var keptRecords: (index: LogIndex, records: [MemberRecord])?

@@ -13,6 +13,8 @@ struct DiskLevels: Sendable {
   var bound: DiskLevel { max(level, common) }
   /// The bytes of entries accepted from the leader since this node's disk became critical.
   var acceptedBytes = 0
+  /// See `ReplicaInput.spareSpace`.
+  var spare = ByteCount.gibibytes(1)
 }
 
 /// Handles full disks. Below the first threshold of free space, a leader rejects commands that make

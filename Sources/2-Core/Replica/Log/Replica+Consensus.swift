@@ -32,6 +32,7 @@ extension Replica {
     switch message.body {
     case .heartbeatResponse(let response):
       if message.term == raft.term, isLeader {
+        for delayed in log.delayed { raft.appendIsLate(to: delayed.peer, now: now) }
         leadership.recordDiskLevel(response.disk, of: message.from)
         leadership.recordAnswer(from: message.from, sentAt: response.sentAt)
         leadership.progress.followers[message.from, default: .init()].record(response)
@@ -201,6 +202,7 @@ extension Replica {
       }
       log.delayed[index].requests.removeFirst()
       log.delayed[index].payloads = []
+      raft.appendIsLate(to: message.to, now: now)
       effects.append(.send(message, payloads: payloads))
     }
     log.delayed.remove(at: index)

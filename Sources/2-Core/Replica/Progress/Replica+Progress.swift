@@ -66,6 +66,7 @@ extension Replica {
       ran: lost > .zero ? ran : ran + stall, thenLost: lost, maximum: limits.progressTimeout)
     sampleDisk(after: elapsed)
     if isLeader { sampleReplication(after: elapsed) }
+    if !leadership.catchUps.isEmpty { sampleCatchUps() }
     updateHealth()
     guard !isLeader, progress.apply.age >= limits.progressTimeout else { return }
     // A former leader answers committed commands when it applies them, which may now be never.

@@ -21,6 +21,10 @@ extension Replica {
     if machine.index > raft.appliedIndex { raftStep(.applied(machine.index)) }
     log.window.evict(
       to: Int(limits.windowBytes.rawValue), upTo: min(machine.index, raft.persistedIndex))
+    // A follower that catches up may receive entries faster than it applies them. It reads them back.
+    if log.window.bytes > limits.backlogBytes, !isLeader {
+      log.window.evict(to: limits.backlogBytes, upTo: min(committed.index, raft.persistedIndex))
+    }
     if isLeader, !leadership.isReady, machine.index >= leadership.noop { becameReady() }
   }
 

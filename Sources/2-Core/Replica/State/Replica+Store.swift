@@ -142,7 +142,8 @@ extension Replica {
   /// Compacts the flushed part of the log, except for a tail for members that lag.
   mutating func compactLog() {
     guard !store.isCompacting else { return }
-    var index = min(store.flushedIndex, streamed ?? .distantFuture)
+    var index = store.flushedIndex
+    for catchUp in leadership.catchUps { index = min(index, catchUp.index) }
     if mutations.contains(.compactsUnflushed) { index = min(machine.index, raft.persistedIndex) }
     var bytes: UInt64 = 0
     var entries = 0
@@ -154,23 +155,10 @@ extension Replica {
       entries += 1
       index = index.previous()
     }
+    if snapshots.lastID > 0 { index = compactionStep(toward: index) }
     guard index > raft.base.index else { return }
     store.isCompacting = true
     effects.append(.compactLog(upTo: index))
-  }
-
-  /// The position of a snapshot that is being sent. The log after it is kept, so that the receiver
-  /// can continue from there. Nil once the log has grown past a limit, so that a slow receiver does
-  /// not pin the log forever.
-  private var streamed: LogIndex? {
-    guard let checkpoint = snapshots.checkpoint else { return nil }
-    let index = checkpoint.meta.position.index
-    // Ignore a checkpoint from before another state replaced this one.
-    guard store.logged >= checkpoint.logged, machine.index >= index else { return nil }
-    let isFar =
-      store.logged - checkpoint.logged > limits.streamBytes.rawValue
-      || machine.index.rawValue - index.rawValue > limits.streamEntries
-    return isFar ? nil : index
   }
 
   /// The time at which a write or a flush becomes due because of its age.
@@ -187,8 +175,4 @@ extension Replica {
     }
     return deadline
   }
-}
-
-extension LogIndex {
-  static let distantFuture = LogIndex(.max)
 }

@@ -129,6 +129,8 @@ public struct MemberStatus: Hashable, Sendable {
   public var since: Instant
   /// A node knows its own impairment, and the leader also knows those of the other members.
   public var impairment = ClusterMember.Impairment.unspecified
+  /// On the leader: the estimated time until the member has its snapshot or, after that, has caught up.
+  public var remaining: TimeSpan?
 }
 
 /// A membership change. Only one can be in progress, and others are rejected with

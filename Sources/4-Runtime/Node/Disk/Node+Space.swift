@@ -78,6 +78,7 @@ extension Node {
     guard let replicaBox else { return }
     if replicaBox.read({ $0.diskLevel }) != gauge.level { step(.disk(gauge.level)) }
     setAutomaticCompaction()
+    superviseTransfers()
     if gauge.level > .normal || maintenance.reclaiming.isInProgress { reclaim() }
   }
 
@@ -155,7 +156,9 @@ extension Node {
         supports versions up to \(options.machineVersion): upgrade it to the cluster's release
         """
     }
-    let bytes = snapshot.manifest.totalSize
+    // The files of an interrupted transfer are either reused or deleted.
+    let total = snapshot.manifest.totalSize
+    let bytes = total - min(total, maintenance.usage.incoming)
     let gauge = maintenance.gauge
     guard gauge.free > .zero else { return nil }
     let needed = ByteCount(bytes + gauge.thresholds.critical.rawValue)

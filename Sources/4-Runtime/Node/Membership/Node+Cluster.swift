@@ -244,7 +244,9 @@ extension Node {
       snapshotPercent: snapshots.senders[member.id]?.percent, roundTrip: peer?.roundTrip,
       agreed: replicaBox?.read { $0.agreement(of: member.id) } ?? .zero,
       since: record?.since ?? .epoch,
-      impairment: .init(isSelf ? replica?.impairment : replica?.peerImpairments[member.id]))
+      impairment: .init(isSelf ? replica?.impairment : replica?.peerImpairments[member.id]),
+      remaining: snapshots.senders[member.id]?.countdown.remaining(at: turn.now)
+        ?? replicaBox?.read { $0.catchUpTime(of: member.id) })
   }
 }
 
@@ -252,11 +254,16 @@ extension Node {
 struct DiskUsage: Hashable, Sendable {
   var log = ByteCount.zero
   var state = ByteCount.zero
+  /// The bytes of snapshots that have been received but not installed.
+  var incoming: UInt64 = 0
 
-  /// Walks two directories; may block.
+  /// Walks the directories; may block.
   init(measuring path: String) {
     log = ByteCount(Files.size(below: path + "/log"))
     state = ByteCount(Files.size(below: path + "/state"))
+    for name in Files.names(in: path + "/snapshots") where name.hasPrefix("incoming-") {
+      incoming += Files.size(below: path + "/snapshots/" + name)
+    }
   }
 
   init() {}

@@ -234,6 +234,7 @@ extension Node {
     var headers = Metadata()
     if options.usesPulses { headers.add(Handshake.pulsesHeader, "1") }
     call.sendMetadata(headers)
+    call.widenWindow()
     // A node that is not a known member is reached at the address that it gives, even if it had
     // another one before.
     let isMember = configuration.configuration.member(peer) != nil

@@ -33,8 +33,8 @@ struct SnapshotTransfers {
   var senders: [NodeID: SnapshotSender] = [:]
   /// The newest incoming stream.
   var receiver: SnapshotReceiver?
-  /// When the last incoming stream began.
-  var lastReceiveStart = Monotonic.zero
+  /// When the last incoming stream ended.
+  var lastReceiveEnd = Monotonic.zero
   var received: [ReceivedSnapshotID: Received] = [:]
   var lastReceived: UInt64 = 0
   /// The snapshot being installed: its position, and the state loaded from it.
@@ -123,6 +123,21 @@ extension Node {
     sender.start(over: link.connectionForCalls(), metadata: handshake.metadata)
   }
 
+  /// Tells the replica how much log it may keep, and ends the transfers for which it keeps none. Their
+  /// checkpoints occupy space too. The next transfer reuses the files that have arrived.
+  func superviseTransfers() {
+    let wanted = replicaBox?.read { $0.catchingUp } ?? []
+    for (peer, sender) in snapshots.senders where !wanted.contains(peer) {
+      sender.cancel(
+        isLeading
+          ? "the member is not responding or was removed, or the log has grown too large meanwhile"
+          : "this node is no longer the leader")
+    }
+    guard !wanted.isEmpty else { return }
+    let (free, low) = (maintenance.gauge.free.rawValue, maintenance.gauge.thresholds.low.rawValue)
+    step(.spareSpace(max(ByteCount(free - min(free, low)), options.limits.logSegment)))
+  }
+
   func dropCheckpoint(_ id: CheckpointID) {
     snapshots.checkpoints[id]?.isDropped = true
     removeIfDropped(id)
@@ -160,10 +175,10 @@ extension Node {
             retryAfter: .milliseconds(200))))
     }
     call.sendMetadata(Metadata())
+    call.widenWindow()
     // The newest stream replaces an older one, which a broken connection or another leader left
     // behind.
     snapshots.receiver?.cancel()
-    snapshots.lastReceiveStart = turn.now
     snapshots.isCleanedUp = false
     let receiver = SnapshotReceiver(
       call, from: handshake.from, pool: pool, loop: turn.eventLoop,
@@ -173,6 +188,7 @@ extension Node {
     ) { [weak self] receiver, header in
       guard let self else { return }
       if snapshots.receiver === receiver { snapshots.receiver = nil }
+      snapshots.lastReceiveEnd = turn.now
       if let why = receiver.refusal {
         logger.warning(
           "snapshot rejected",
@@ -190,7 +206,7 @@ extension Node {
   func removeInterruptedSnapshots() {
     guard let dataDirectory, snapshots.receiver == nil, snapshots.received.isEmpty,
       !snapshots.isInstalling, !snapshots.isCleanedUp,
-      turn.now - max(started, snapshots.lastReceiveStart) > Node.snapshotResumeTimeout
+      turn.now - max(started, snapshots.lastReceiveEnd) > Node.snapshotResumeTimeout
     else { return }
     snapshots.isCleanedUp = true
     pool.submit { _ in dataDirectory.removeIncoming() }

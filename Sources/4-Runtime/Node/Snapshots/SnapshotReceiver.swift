@@ -1,3 +1,4 @@
+import DequeModule
 import GRPC
 import Journal
 import NIOCore
@@ -7,7 +8,7 @@ import Synchronization
 import Units
 
 /// Receives a snapshot from another node into its own directory, on a thread that may block. The
-/// stream is paused while a chunk is being written.
+/// stream is paused while too many chunks wait to be written.
 final class SnapshotReceiver {
   private typealias Position = SharedSnapshotWriter.Position
 
@@ -20,6 +21,10 @@ final class SnapshotReceiver {
   private let loop: any EventLoop
   private let directory: (LogPosition) -> String
   private let writer = SharedSnapshotWriter()
+  private var waiting: Deque<Bytes> = []
+  private var isWriting = false
+  /// Each pause copies what the stream has buffered, so pausing for every chunk would be slow.
+  private static let maxWaiting = 32
   /// Called with the header when the snapshot is complete, verified and durable; with nil if it
   /// failed.
   private var completion: ((SnapshotReceiver, SnapshotHeader?) -> Void)?
@@ -43,7 +48,11 @@ final class SnapshotReceiver {
     self.loop = loop
     self.directory = directory
     self.completion = completion
-    call.onMessage { [self] bytes in receive(bytes) }
+    call.onMessage { [self] bytes in
+      waiting.append(bytes)
+      if waiting.count >= SnapshotReceiver.maxWaiting { call.pause() }
+      writeNext()
+    }
     call.onHalfClose { [self] in
       end(nil)
       call.finish()
@@ -60,8 +69,9 @@ final class SnapshotReceiver {
     refuse("a newer snapshot transfer replaced this one")
   }
 
-  private func receive(_ bytes: Bytes) {
-    guard completion != nil else { return }
+  private func writeNext() {
+    guard !isWriting else { return }
+    guard let bytes = waiting.popFirst(), completion != nil else { return call.resume() }
     guard let chunk = SnapshotChunk(bytes) else { return refuse("a chunk is damaged or malformed") }
     switch chunk {
     case .header(let header):
@@ -94,7 +104,7 @@ final class SnapshotReceiver {
     _ work: @escaping @Sendable (SharedSnapshotWriter) throws(StorageError) -> Position?,
     then: @escaping (Position?) -> Void
   ) {
-    call.pause()
+    isWriting = true
     let writer = writer
     pool.runIfActive(eventLoop: loop) {
       Result<Position?, StorageError> { () throws(StorageError) in try work(writer) }
@@ -103,7 +113,8 @@ final class SnapshotReceiver {
       switch result {
       case .success(.success(let index)):
         then(index)
-        call.resume()
+        isWriting = false
+        writeNext()
       case .success(.failure(let error)):
         refuse(error.description)
         if error.code == .io { onFailure(error) }

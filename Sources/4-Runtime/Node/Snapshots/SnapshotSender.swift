@@ -3,6 +3,7 @@ import Journal
 import Messages
 import NIOCore
 import NIOPosix
+import Replica
 import Storage
 import Units
 
@@ -19,6 +20,9 @@ final class SnapshotSender {
   private var file = 0
   private var offset: UInt64 = 0
   private var sent: UInt64 = 0
+  /// The bytes that the receiver still lacks.
+  private var left: UInt64
+  private(set) var countdown = Countdown()
   private var isReading = false
   private var hasBegun = false
   private var completion: ((String?) -> Void)?
@@ -38,6 +42,7 @@ final class SnapshotSender {
     completion: @escaping (_ refusal: String?) -> Void
   ) {
     peer = header.to
+    left = header.manifest.totalSize
     self.reader = reader
     self.header = header
     self.pool = pool
@@ -58,17 +63,14 @@ final class SnapshotSender {
     call.send(SnapshotChunk.header(header).encoded())
   }
 
-  /// The percentage that has been sent.
+  /// The percentage that has been sent. It is at least 1, because 0 means that there is no transfer.
   var percent: Int {
-    let files = header.manifest.files
     let all = header.manifest.totalSize
-    guard all > 0 else { return 0 }
-    let before = files.prefix(file).reduce(0) { $0 + $1.size } + offset
-    return Int(min(before, all) * 100 / all)
+    return max(1, Int((all - left) * 100 / max(1, all)))
   }
 
-  func cancel() {
-    end("the transfer was cancelled")
+  func cancel(_ reason: String = "the transfer was cancelled") {
+    end(reason)
     call?.cancel()
   }
 
@@ -86,6 +88,8 @@ final class SnapshotSender {
     hasBegun = true
     file = progress.file
     offset = progress.offset
+    left = header.manifest.files.dropFirst(file).reduce(0) { $0 + $1.size }
+    left -= min(left, offset)
     sendNext()
   }
 
@@ -143,6 +147,8 @@ final class SnapshotSender {
     call.send(SnapshotChunk.data(file: file, offset: offset, bytes).encoded())
     offset += UInt64(bytes.count)
     sent += UInt64(bytes.count)
+    left -= min(left, UInt64(bytes.count))
+    countdown.record(left: left, at: Clock.monotonic)
     bucket?.consume(bytes.count, now: Clock.monotonic)
     sendNext()
   }

@@ -75,8 +75,11 @@ struct MemberList: WatchableCommand {
 
 /// The options shared by the commands that change the membership.
 struct ChangeOptions: ParsableArguments {
-  @Option(help: ArgumentHelp("How long to wait for the change to complete.", valueName: "duration"))
-  var wait = "10m"
+  @Option(
+    help: ArgumentHelp(
+      "How long to wait for the change (default: 10m, or longer while a new node makes progress).",
+      valueName: "duration"))
+  var wait: String?
   @Flag(help: "Return as soon as the change has started. It continues in the background.")
   var noWait = false
   @Flag(help: "Check whether the change would be accepted, without making it.")
@@ -92,6 +95,7 @@ struct ChangeOptions: ParsableArguments {
 
   var waitLimit: TimeSpan {
     get throws {
+      guard let wait else { return .minutes(10) }
       guard let duration = DurationText.parse(wait) else {
         throw Problem(
           "invalid duration '\(wait)' for --wait", hint: "use a number and a unit, such as 10m",
@@ -143,7 +147,9 @@ struct MemberAdd: ClusterCommand {
       }
     }
     var progress = ChangeProgress(name, asLearner: learner)
-    let status = try await progress.wait(on: cluster, within: waitLimit, since: start) { status in
+    let status = try await progress.wait(
+      on: cluster, within: waitLimit, since: start, extends: change.wait == nil
+    ) { status in
       status.members.contains { member in
         member.name == name && member.up
           && (learner ? member.role == .learner && member.lag < 1_024 : member.voter)
@@ -199,7 +205,9 @@ struct MemberReplace: ClusterCommand {
     }
     var progress = ChangeProgress(new, replaces: displayName)
     let oldID = leaving?.id ?? 0
-    let status = try await progress.wait(on: cluster, within: waitLimit, since: start) { status in
+    let status = try await progress.wait(
+      on: cluster, within: waitLimit, since: start, extends: change.wait == nil
+    ) { status in
       !status.members.contains { $0.id == oldID && oldID != 0 }
         && status.members.contains { $0.name == new && $0.voter && $0.role != .leaving }
     }

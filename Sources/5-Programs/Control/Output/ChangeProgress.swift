@@ -17,11 +17,14 @@ struct ChangeProgress {
   }
 
   /// Polls the cluster's status until `isDone`, and ignores transient errors such as a leader
-  /// change. Throws after `limit`, although the change continues in the cluster.
+  /// change. Throws after `limit`, although the change continues in the cluster. If `extends`, the limit
+  /// counts from the last progress of a snapshot or of the catch-up after it.
   mutating func wait(
-    on cluster: Cluster, within limit: TimeSpan, since start: Instant,
+    on cluster: Cluster, within limit: TimeSpan, since start: Instant, extends: Bool,
     _ isDone: (ClusterStatus) -> Bool
   ) async throws -> ClusterStatus {
+    var deadline = start + limit
+    var reached: (percent: UInt32, match: UInt64) = (0, 0)
     while true {
       do {
         let status: ClusterStatus = try await cluster.read(
@@ -29,8 +32,13 @@ struct ChangeProgress {
         // Without a leader the other nodes may not know yet what was decided.
         if !status.leader.isEmpty && isDone(status) { return status }
         show(status)
+        if extends, let member = status.members.last(where: { $0.name == name }),
+          member.remaining != nil, reached != (member.snapshotPercent, member.match)
+        {
+          (reached, deadline) = ((member.snapshotPercent, member.match), TimeText.now() + limit)
+        }
       } catch let problem as Problem where problem.isTransient {}
-      guard TimeText.now() < start + limit else {
+      guard TimeText.now() < deadline else {
         clear()
         throw Problem(
           "the membership change for \(name) is not complete after \(TimeText.duration(limit)): "
@@ -69,11 +77,13 @@ struct ChangeProgress {
     }
     if !member.up { return ("\(displayName) is not responding", nil) }
     if member.voter { return ("\(displayName) is a voter", nil) }
+    let left = MemberText.remaining(member)
     if member.snapshotPercent > 0 {
-      return ("\(displayName) is receiving a snapshot", "\(member.snapshotPercent) %")
+      return ("\(displayName) is receiving a snapshot", "\(member.snapshotPercent) %\(left)")
     }
     return (
-      "\(displayName) is catching up as a learner", "\(NumberText.grouped(member.lag)) behind"
+      "\(displayName) is catching up as a learner",
+      "\(NumberText.grouped(member.lag)) behind\(left)"
     )
   }
 

@@ -93,7 +93,13 @@ enum MemberText {
     if !member.up { return member.voter ? "down" : "\(role), down" }
     if member.impairment != .unspecified { role += ", impaired" }
     if member.snapshotPercent > 0 { role += ", snapshot \(member.snapshotPercent) %" }
+    role += remaining(member)
     return member.draining ? "\(role), draining" : role
+  }
+
+  /// Returns a suffix with the time that a member still needs for its snapshot or to catch up.
+  static func remaining(_ member: ClusterMember) -> String {
+    member.remaining.map { ", \(TimeText.duration($0)) left" } ?? ""
   }
 
   /// Returns a text such as `voters n1 n2 n4`.

@@ -186,7 +186,7 @@ extension Simulation {
     }
     nextReceived += 1
     receivedSnapshots[nextReceived] = store
-    let time = now + .microseconds(Int64(random.network.draw(1_000...60_000)))
+    let time = now + snapshotDelay + .microseconds(Int64(random.network.draw(1_000...60_000)))
     let number = ReceivedSnapshotID(nextReceived)
     queue.add(
       .input(

@@ -114,6 +114,8 @@ enum ClusterPage {
       isLow ? Badge.html("Disk space \(member.disk.word.lowercased())", .warning) : nil,
       member.draining ? "shutting down" : nil,
       member.snapshotPercent > 0 ? "receiving a snapshot (\(member.snapshotPercent)%)" : nil,
+      member.remaining != nil && member.snapshotPercent == 0 ? "catching up" : nil,
+      member.remaining.map { "about \(HTML.duration($0)) left" },
       member.workers > 0
         ? .muted(.text(member.workers.of("worker slot"))) : nil)
   }
