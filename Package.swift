@@ -231,7 +231,7 @@ add(
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
         "Certificates", "Functions", "Telemetry", "Notices", "OpenID", "Sealing", "Units", "YAML",
-        deque,
+        "Curl", deque,
         logging,
       ]
         + nio, exclude: ["DESIGN.md"]),

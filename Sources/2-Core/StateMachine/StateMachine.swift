@@ -43,6 +43,7 @@ public struct StateMachine: Sendable {
   var calendars = ResourceTable<CalendarState>()
   var windows = WindowTable()
   public internal(set) var restore = RestoreRecord()
+  var logArchive = LogArchive()
   var clock = ClockRecord()
   var flows = FlowTable()
   var gates = GateTable()

@@ -11,7 +11,7 @@ package import Units
 
   // libcurl keeps pointers to this object, to `url` and to `list` until `deinit` cleans up.
   private let easy: UnsafeMutableRawPointer
-  private let url: ParsedURL
+  private var url: ParsedURL
   private var list: UnsafeMutablePointer<curl_slist>?
   private let sockets: TransferSockets
   /// The first error in setting an option.
@@ -22,6 +22,7 @@ package import Units
 
   /// Whether to end a transfer at the first piece of the response body, and keep only that piece.
   package var stopsAtBody = false
+  var maxBodyBytes = CurlResponse.maxBytes
 
   /// Returns nil if libcurl cannot be initialized.
   /// - Parameters:
@@ -87,6 +88,17 @@ package import Units
     set(CURLOPT_HTTP_VERSION, Int(CURL_HTTP_VERSION_1_1))
     set(CURLOPT_USERAGENT, userAgent)
     set(CURLOPT_HTTPHEADER, ["Expect:"] + headers)
+  }
+
+  /// Replaces the request, and keeps the connection.
+  func prepare(_ method: String, _ url: ParsedURL, headers: [String]) {
+    check(unsafe carillon_curl_set_pointer(easy, CURLOPT_CURLU, UnsafeRawPointer(url.handle)))
+    self.url = url
+    unsafe curl_slist_free_all(list.take())
+    set(CURLOPT_HTTPHEADER, headers)
+    set(CURLOPT_HTTP_VERSION, Int(CURL_HTTP_VERSION_1_1))
+    set(CURLOPT_HTTPGET, 1)
+    set(CURLOPT_CUSTOMREQUEST, method)
   }
 
   /// Makes the next transfer a POST request. libcurl copies the body, so that it can send it again if
@@ -168,7 +180,7 @@ package import Units
     unsafe set(CURLOPT_WRITEFUNCTION) { buffer, _, count, context in
       guard let handle = unsafe CurlHandle.from(context) else { return 0 }
       unsafe handle.response.body += UnsafeRawBufferPointer(start: buffer, count: count)
-      handle.response.isTooLarge = handle.response.body.count > CurlResponse.maxBytes
+      handle.response.isTooLarge = handle.response.body.count > handle.maxBodyBytes
       return handle.stopsAtBody || handle.response.isTooLarge ? 0 : count
     }
     unsafe set(CURLOPT_HEADERFUNCTION) { _, _, count, context in

@@ -47,7 +47,7 @@ struct ExecutionRead {
   private func addLogs(to execution: Execution, _ call: NodeCall) {
     let request = ListLogsRequest(execution: execution.id, pageSize: 1_000, tail: true)
     // This node has just read the execution, so its state is fresh enough.
-    context.node.query(Query(.listLogs, request.encoded()), .stale, for: call) { answer in
+    context.logs.query(Query(.listLogs, request.encoded()), .stale, for: call) { answer in
       guard let page = try? ListLogsResponse(decoding: answer.result.get()) else {
         return call.finish(answer)
       }

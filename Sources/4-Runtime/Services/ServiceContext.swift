@@ -11,10 +11,12 @@ struct ServiceContext {
   let node: Node
   let schemas = SchemaCache()
   let bundles: BundleInspector
+  let logs: LogReader
 
   init(node: Node) {
     self.node = node
     bundles = BundleInspector(node: node)
+    logs = LogReader(node)
   }
 
   /// Validates an encoded request. It may run on any thread.
@@ -187,7 +189,9 @@ struct ServiceContext {
   func registerRead(_ router: inout Router, _ method: Messages.Method, _ kind: QueryKind) {
     node.serve(into: &router, method, .read, isForwardable: true) { call in
       do throws(Failure) {
-        node.query(Query(kind, call.request), try freshness(call), for: call) { call.finish($0) }
+        let (query, freshness) = (Query(kind, call.request), try freshness(call))
+        if kind == .listLogs { return logs.query(query, freshness, for: call) { call.finish($0) } }
+        node.query(query, freshness, for: call) { call.finish($0) }
       } catch {
         call.fail(error, at: node.appliedPosition)
       }

@@ -1,3 +1,4 @@
+internal import Curl
 internal import GRPC
 internal import Messages
 internal import Node
@@ -16,6 +17,7 @@ struct SettingsService {
       (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }
       guard !version.follows(.extendedSettings) else {
+        try request.settings?.logBucket?.check()
         try Checks.masking(
           rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
         return nil
@@ -24,6 +26,17 @@ struct SettingsService {
         kind: .updateSettings, body: body,
         warnings: AnswerWarnings(request.warningsDuringUpgrade, in: \Settings.warnings))
     }
+  }
+}
+
+extension LogBucket {
+  fileprivate func check() throws(Failure) {
+    do { if !url.isEmpty { _ = try BucketClient.parse(url) } } catch {
+      throw .field("settings.log_bucket.url", .fieldInvalid, error.message)
+    }
+    let isPlain = region.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-") }
+    guard !isPlain || region.count > 64 else { return }
+    throw .field("settings.log_bucket.region", .fieldInvalid, "use a name such as eu-west-1")
   }
 }
 

@@ -297,6 +297,8 @@ public struct VersionRule: Sendable {
   public static let operators = VersionRule(since: .v11)
   /// Hosts that a fleet run leaves out, and runs that skip their work, are recorded and reported.
   public static let omittedWork = VersionRule(since: .v11)
+  /// Logs can move to a bucket.
+  public static let logBuckets = VersionRule(since: .v11)
   /// A job keeps a limited number of dead letters of scheduled runs.
   public static let scheduledDeadLetters = VersionRule(since: .v11)
   /// A principal can be locked out, and an issuer's user can have tokens and confirm browser logins.

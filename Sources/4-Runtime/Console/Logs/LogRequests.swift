@@ -75,7 +75,12 @@ enum LogRequests {
 
   private static func view(_ execution: Execution, _ source: Source) async throws -> HTML {
     let place = LogTail.Place(source.visit.input)
-    let tail = try await source.tail(before: place, maximum: 200, bytes: 32 << 10)
+    let tail: LogTail
+    do {
+      tail = try await source.tail(before: place, maximum: 200, bytes: 32 << 10)
+    } catch let problem as HTTPProblem where problem.failure.reason == .logUnavailable {
+      return #"<div id="log" data-keep><div id="lines">\#(problem.failure.message)</div></div>"#
+    }
     var attributes = HTML()
     let isLive =
       source.isJoint

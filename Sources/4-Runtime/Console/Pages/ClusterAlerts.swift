@@ -22,6 +22,7 @@ struct ClusterAlerts {
         list: Link.consumers.with("filter", "lagging = true")),
       Kind(kind: .expiringToken, state: "EXPIRING", noun: "token", list: .access),
       Kind(kind: .lockedOutAuthor, state: "LOCKED_OUT", noun: "author", list: .schedules),
+      Kind(kind: .failingLogBucket, state: "FAILING", noun: "log bucket", list: SettingsPages.link),
     ]
   }
 

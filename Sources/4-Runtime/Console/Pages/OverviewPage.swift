@@ -55,6 +55,7 @@ enum OverviewPage {
       (count(.unreachableRecipient), "unreachable recipient"),
       (count(.laggingConsumer) + UInt64(withDeadLetters), "consumer"),
       (count(.expiringToken), "token"), (count(.lockedOutAuthor), "locked-out author"),
+      (count(.failingLogBucket), "log bucket"),
     ])
     // The alerts about absent hosts report the same problem.
     let warnings = status.codedWarnings.filter { alerts == nil || $0.code != .workersOnAbsentHosts }

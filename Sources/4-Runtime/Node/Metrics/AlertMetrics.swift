@@ -29,6 +29,7 @@ struct AlertMetrics {
     for host in report.hosts.prefix(maxNamed) {
       text.add(Family.hostAway, [host.name], duration: max(.zero, report.now - host.since))
     }
+    text.add(Family.failingLogBuckets, count: report.buckets.count)
     text.add(Family.expiringTokens, count: report.tokens.count)
     text.add(Family.tokenExpiry, count: report.tokens.first?.end.seconds ?? 0)
   }

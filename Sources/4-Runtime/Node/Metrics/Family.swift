@@ -120,6 +120,8 @@ enum Family {
   static let hostAway = MetricFamily(
     "carillon_host_away_seconds", .gauge, labels: ["host"],
     "Time since a host went offline; absent while it is online.")
+  static let failingLogBuckets = MetricFamily(
+    "carillon_failing_log_buckets", .gauge, "Log buckets in which uploads or deletions fail.")
   static let expiringTokens = MetricFamily(
     "carillon_expiring_tokens", .gauge, "Access tokens that expire soon, or have just expired.")
   static let tokenExpiry = MetricFamily(

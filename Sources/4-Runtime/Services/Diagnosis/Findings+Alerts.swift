@@ -35,6 +35,10 @@ extension Findings {
     warning(about: .lockedOutAuthor, facts.alerts?.authors.map(\.name), "Also locked out")
   }
 
+  var bucket: Finding? {
+    warning(about: .failingLogBucket, facts.alerts?.buckets.map(\.subject), "Also failing")
+  }
+
   var tokens: Finding? {
     warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
   }

@@ -23,6 +23,7 @@ final class NoticeCourier {
   private let transfers: NoticeTransfers
   private let heartbeat: Heartbeat
   private let selfCheck: SelfCheck
+  private let logMover: LogMover
   private var nextForcedRound = Monotonic.zero
   private var nextAuditMasking: Monotonic
   private var timer: Scheduled<Void>?
@@ -38,6 +39,7 @@ final class NoticeCourier {
     self.selfCheck = selfCheck
     nextAuditMasking = node.turn.now + .minutes(1)
     heartbeat = Heartbeat(node, transfers)
+    logMover = LogMover(node)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
   }
@@ -59,6 +61,7 @@ final class NoticeCourier {
   private func startRound() {
     heartbeat.startIfDue()
     selfCheck.startIfDue()
+    logMover.startIfIdle()
     if node.turn.now >= nextAuditMasking {
       nextAuditMasking = node.turn.now + .minutes(1)
       node.maskStoredAudit()

@@ -15,12 +15,13 @@ final class NoticeDetails {
   private static let maxChangedBytes = 160
 
   private let node: Node
+  private let logs: LogReader
   private var command: SealNoticesCommand
   /// Maps a job's name to the version that ran, and to its definition if that is still stored.
   private var versions: [String: (number: UInt64, job: Job?)] = [:]
 
   init(_ plan: SealNoticesCommand, at node: Node) {
-    self.node = node
+    (self.node, logs) = (node, LogReader(node))
     command = plan
     if command.consoleURL.isEmpty { command.consoleURL = node.consoleURL }
   }
@@ -107,7 +108,7 @@ final class NoticeDetails {
     let request = ListLogsRequest(
       execution: detail.execution, attempt: detail.attempt,
       pageSize: detail.logPart == .output ? 1_000 : UInt32(LogExcerpt.maxEndLines), tail: tail)
-    node.query(Query(.listLogs, request.encoded()), .stale, for: nil) { done($0) }
+    logs.query(Query(.listLogs, request.encoded()), .stale, for: nil, completion: done)
   }
 
   // MARK: Definitions

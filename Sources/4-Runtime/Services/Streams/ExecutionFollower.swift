@@ -12,6 +12,7 @@ internal import Units
 final class ExecutionFollower {
   private let call: NodeCall
   private let node: Node
+  private let logs: LogReader
   private let request: FollowExecutionRequest
   private var position: FollowPosition
   private var watch: WatchID?
@@ -39,7 +40,7 @@ final class ExecutionFollower {
   ) {
     do throws(Failure) {
       let follower = ExecutionFollower(
-        request, call, context.node, try FollowPosition(request.position))
+        request, call, context, try FollowPosition(request.position))
       follower.begin()
     } catch {
       call.fail(error, at: context.node.appliedPosition)
@@ -47,11 +48,12 @@ final class ExecutionFollower {
   }
 
   private init(
-    _ request: FollowExecutionRequest, _ call: NodeCall, _ node: Node, _ position: FollowPosition
+    _ request: FollowExecutionRequest, _ call: NodeCall, _ context: ServiceContext,
+    _ position: FollowPosition
   ) {
     self.request = request
     self.call = call
-    self.node = node
+    (node, logs) = (context.node, context.logs)
     self.position = position
   }
 
@@ -166,7 +168,7 @@ final class ExecutionFollower {
     let list = ListLogsRequest(
       execution: request.execution, attempt: position.attempt, pageSize: ExecutionFollower.pageSize,
       pageToken: position.logs)
-    node.query(Query(.listLogs, list.encoded()), .stale, for: call) { [self] answer in
+    logs.query(Query(.listLogs, list.encoded()), .stale, for: call) { [self] answer in
       guard !isOver else { return }
       switch answer.result {
       case .failure(let failure): fail(failure, answer.position)
@@ -204,7 +206,7 @@ final class ExecutionFollower {
 
   private func readJointLog(of run: RecordID, _ state: Execution) {
     let list = ListLogsRequest(execution: run.text, pageSize: 1_000, pageToken: position.logs)
-    node.query(Query(.jointLog, list.encoded()), .stale, for: call) { [self] answer in
+    logs.query(Query(.jointLog, list.encoded()), .stale, for: call) { [self] answer in
       guard !isOver else { return }
       let page: JointLogPage
       do throws(Failure) {

@@ -14,6 +14,7 @@ enum HealthText {
     (.laggingConsumer, "lagging", "lagging consumer"),
     (.expiringToken, "expiring", "expiring token"),
     (.lockedOutAuthor, "locked out", "locked-out author"),
+    (.failingLogBucket, "failing", "failing log bucket"),
   ]
 
   /// Returns a dash if the node's release does not report health.
@@ -67,7 +68,7 @@ enum HealthText {
     case .unreachableRecipient: "clusterctl notification list --undelivered"
     case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"
     case .expiringToken: "clusterctl access tokens"
-    case .lockedOutAuthor: "clusterctl doctor"
+    case .lockedOutAuthor, .failingLogBucket: "clusterctl doctor"
     default: "clusterctl job list --health unhealthy"
     }
   }

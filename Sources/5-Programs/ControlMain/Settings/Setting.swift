@@ -89,6 +89,8 @@ struct Setting {
   private static let unset = [
     "retention.cancelled.age": "same as failed", "retention.keep_last": "auto",
     "events_must_be_declared": "false", "no_default_masking": "false", "confine_roles": "false",
+    "log_bucket.region": "us-east-1", "log_bucket.move_after": "1h",
+    "log_bucket.delete_inherited": "false",
   ]
 
   private static let meanings: [String: String] = {
@@ -121,6 +123,11 @@ struct Setting {
       "event_retention.age": "how long events are kept",
       "event_retention.count": "maximum number of events to keep",
       "event_retention.bytes": "maximum total size of events",
+      "log_bucket.url": "S3 bucket that finished logs move to",
+      "log_bucket.region": "region of the log bucket",
+      "log_bucket.secret": "secret that holds KEY_ID:SECRET_KEY",
+      "log_bucket.move_after": "time until a finished log moves",
+      "log_bucket.delete_inherited": "also delete objects from before a restore",
       "audit_age": "how long audit events are kept",
     ]
     for outcome in ["completed", "failed", "cancelled"] {

@@ -1,3 +1,4 @@
+import Messages
 public import Units
 
 /// The settings and limits that apply uses. They are replicated, and never come from a node's
@@ -53,6 +54,7 @@ public struct MachineSettings: Hashable, Sendable {
   /// 1 if the default patterns are masked only for jobs that enable them explicitly.
   var noDefaultMasking: UInt64 = 0
   var redactionRules: [String] = []
+  var logBucket = LogBucket()
   /// 1 if narrowed roles are denied access to the events and queues of other modules.
   var confineRoles: UInt64 = 0
   /// The maximum nesting depth of children, and the maximum number of members of one parent.
@@ -148,7 +150,8 @@ public struct MachineSettings: Hashable, Sendable {
     record.number(number)
     record.time(updated)
     record.text(author)
-    if !redactionRules.isEmpty { record.texts(redactionRules) }
+    if !redactionRules.isEmpty || logBucket != LogBucket() { record.texts(redactionRules) }
+    if logBucket != LogBucket() { record.blob(logBucket.encoded()) }
     return record.bytes
   }
 
@@ -164,6 +167,7 @@ public struct MachineSettings: Hashable, Sendable {
     updated = record.time()
     author = record.text()
     if !record.isAtEnd { redactionRules = record.texts() }
+    if !record.isAtEnd { logBucket = (try? LogBucket(decoding: record.blob())) ?? LogBucket() }
     if record.isDamaged { return nil }
   }
 

@@ -16,12 +16,35 @@ enum SettingsValidation {
     var wanted = try values(message, version: version) + retentionBounds(message, mask)
     // An earlier client that replaces all settings must not make the cluster discard dead letters.
     if mask.isEmpty { wanted.removeAll { $0.name == "scheduled_dead_letters" && $0.value == 0 } }
-    try check(mask: mask.filter { $0 != "redaction_rules" }, names: wanted)
+    var others = mask.filter { $0 != "redaction_rules" }
+    if version.follows(.logBuckets) {
+      if mask.isEmpty, let bucket = message.logBucket { new.logBucket = bucket }
+      others.removeAll { copy($0, of: message.logBucket ?? LogBucket(), to: &new.logBucket) }
+      try Bounds.check(text: new.logBucket.secret, "settings.log_bucket.secret")
+      try Bounds.check(
+        span: new.logBucket.moveAfter, "settings.log_bucket.move_after", .hours(87_840))
+    }
+    try check(mask: others, names: wanted)
     if mask.isEmpty || mask.contains("redaction_rules") {
       try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
       new.redactionRules = message.redactionRules
     }
     return try merge(wanted, into: new, mask, version: version)
+  }
+
+  /// Returns false if the path is not one of the log bucket.
+  private static func copy(_ path: String, of given: LogBucket, to bucket: inout LogBucket) -> Bool
+  {
+    switch path {
+    case "log_bucket": bucket = given
+    case "log_bucket.url": bucket.url = given.url
+    case "log_bucket.region": bucket.region = given.region
+    case "log_bucket.secret": bucket.secret = given.secret
+    case "log_bucket.move_after": bucket.moveAfter = given.moveAfter
+    case "log_bucket.delete_inherited": bucket.deleteInherited = given.deleteInherited
+    default: return false
+    }
+    return true
   }
 
   static func check(mask: [String], names wanted: [Value]) throws(Refusal) {

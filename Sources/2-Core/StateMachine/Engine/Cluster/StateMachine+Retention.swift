@@ -216,6 +216,7 @@ extension StateMachine {
       output.delete(key)
     }
     guard item.isWhole else { return }
+    if !logArchive.buckets.isEmpty { output.put(LogArchive.queueKey(item.execution), [1]) }
     if let key = item.keys.last, LedgerEntry.isKey(key) { ledger.note(.deleted(key: key), &output) }
     output.delete(Keys.key(.finished, item.execution))
     output.delete(Keys.key(.creation, item.job.rawValue, item.execution.rawValue))

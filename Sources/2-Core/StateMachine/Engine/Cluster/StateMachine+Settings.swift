@@ -14,6 +14,7 @@ extension StateMachine {
     }
     var new = try SettingsValidation.read(
       message, over: settings, request.updateMask, version: version)
+    try checkNew(new.logBucket)
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
     }
@@ -23,7 +24,8 @@ extension StateMachine {
       new.updated = time
       new.author = command.principal
       keepEarlierSettings(&output)
-      settings = new
+      let old = exchange(&settings, with: new).logBucket
+      if old != new.logBucket { logBucketChanged(wasSet: !old.url.isEmpty, &output) }
       output.put(Keys.key(.setting), settings.encoded())
       output.leaderEffects.append(.settingsChanged)
       var text = JSONText()
@@ -81,6 +83,7 @@ extension Rendering {
       settings.scheduledDeadLetters = UInt32(clamping: own.scheduledDeadLetters)
     }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
+    if own.logBucket != LogBucket() { settings.logBucket = own.logBucket }
     settings.redactionRules = own.redactionRules
     settings.noDefaultMasking = own.noDefaultMasking != 0
     settings.confineRoles = own.confineRoles != 0

@@ -157,7 +157,7 @@ extension CommandKind {
     case .setLockOut: Spec("SetLockOut", .admin, Person.rules, [.clusterWide, .changesAccess])
     case .deleteIssuer: Spec("DeleteIssuer", .admin, nil, [.clusterWide, .changesAccess])
     case .exchangeToken: Spec("ExchangeToken", .anyone, Token.rules, .changesAccess)
-    case .recordFindings, .maskAudit: Spec(proposedByNodes: [])
+    case .recordFindings, .maskAudit, .archiveLogs: Spec(proposedByNodes: [])
     case .renewToken: Spec(proposedByNodes: .changesAccess)
 
     case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])

@@ -148,6 +148,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   /// `CleanCommand`, proposed by the leader. Used for retention from machine version 9 on.
   case clean = 220
+  /// A command of a `LogRound`, proposed by the leader from machine version 11 on.
+  case archiveLogs = 470
 
   // Consumers. In a creation or a seek, `Services` replaces a time with the corresponding offset.
   case createConsumer = 230

@@ -184,6 +184,7 @@ extension StateMachine {
     case .exchangeToken:
       try exchangeToken(command.decode(ExchangeTokenCommand.init), command, &output)
     case .renewToken: try renewToken(command.decode(RenewTokenCommand.init), command, &output)
+    case .archiveLogs: try archiveLogs(command.decode(StoreRecord.list), &output)
     case .maskAudit: try command.decode(MaskAuditCommand.init(_:)).apply(&output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 

@@ -12,6 +12,8 @@ public struct Query: Hashable, Sendable {
   /// The caller, or nil for the node itself. The caller's permissions are looked up in the state
   /// that answers the query.
   public var principal: String?
+  /// If set, the query also reads moved logs from these blocks. See `QueryStep.withMovedLogs`.
+  package var logBlocks: [ContentHash: Bytes]?
 
   public init(_ kind: QueryKind, _ body: Bytes) {
     self.kind = kind
@@ -35,6 +37,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getFlow, listChildResults, checkWorkspaces
   /// Takes a `ListLogsRequest`, and returns a `JointLogPage`.
   case jointLog
+  /// See `LogRound.survey`.
+  case logSurvey
   case getRunPlan, previewRun
   case getOperation, listOperations
   /// Takes a `StartOperationCommand`, and returns it with its count of matching items advanced.

@@ -9,10 +9,12 @@ extension StateMachine {
   public func begin(_ query: Query, now: Instant = .epoch) -> QueryStep {
     do throws(Failure) {
       let (visibility, now) = (visibility(for: query.principal), max(now, time))
-      guard let runner = RunnerView(query.principal, visibility) else {
-        return try step(query, visibility, now: now)
-      }
-      return try step(query, for: runner, now: now)
+      let first =
+        if let runner = RunnerView(query.principal, visibility) {
+          try step(query, for: runner, now: now)
+        } else { try step(query, visibility, now: now) }
+      guard let blocks = query.logBlocks else { return first }
+      return first.withMovedLogs(logArchive.buckets.isEmpty ? nil : blocks)
     } catch {
       return .failure(error)
     }
@@ -188,6 +190,8 @@ extension StateMachine {
     case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))
     case .listIssuers: return try listIssuers(ListIssuersRequest(decoding: query.body))
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
+    case .logSurvey:
+      return LogRound(self)?.survey(settled: Keys.number(query.body) ?? 1, now: now) ?? .answer([])
     case .unmaskedAudit: return MaskAuditCommand.plan()
     case .listAudit:
       return try AuditList.begin(ListAuditEventsRequest(decoding: query.body), auditMasking())

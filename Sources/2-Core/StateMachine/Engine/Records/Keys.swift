@@ -75,6 +75,7 @@ public import Units
 /// 51 execution                Flow.Source
 /// 52 execution                Flow.Progress
 /// 53 execution index          FlowMember
+/// 58                          LogArchive
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
 /// 82 execution                payload that is too large for NewExecutionRecord
@@ -95,6 +96,9 @@ public import Units
 /// 92 root id                  a record in the chain of causes that began with root
 /// 93 series offset            EventSeries.Entry
 /// 98 event                    offset of an event that was delayed
+/// 9A execution attempt offset LogBlock
+/// 9B end execution            a log that will move to a bucket; under end 0, a deleted log
+/// 9C bucket revision object   an unconfirmed upload; under revision 0, an object to delete
 /// A0 record                   KeyRecords: responses stored under idempotency keys
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
@@ -180,6 +184,7 @@ public enum Keys {
     case flowProgress = 0x52
     case flowMember = 0x53
     case addedHost = 0x54
+    case logArchive = 0x58
     case finished = 0x80
     case creation = 0x81
     case payload = 0x82
@@ -200,6 +205,9 @@ public enum Keys {
     case correlation = 0x92
     case eventByType = 0x93
     case eventOffset = 0x98
+    case logBlock = 0x9A
+    case logQueue = 0x9B
+    case logTrash = 0x9C
     case answer = 0xA0
     case bundleChunk = 0xB0
     case moduleVersion = 0xB1

@@ -139,6 +139,7 @@ extension StateMachine {
       case .secretKey: return machine.secrets.loadActiveKey(value)
       case .calendar: return machine.calendars.load(key, value)
       case .windowPlan: return machine.loadWindowPlan(key, value)
+      case .logArchive: return machine.logArchive.load(value)
       case .restore: return machine.restore.load(value)
       case .pool: return machine.pools.load(key, value)
       case .eventType: return machine.eventTypes.load(key, value)
@@ -198,7 +199,7 @@ extension StateMachine {
           RecordID(id), value, into: &machine.idempotency, machine.clock.rewinds)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .unmaskedAudit, .byState,
-        .byLabel,
+        .byLabel, .logBlock, .logQueue, .logTrash,
         .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,
         .flowResult, .eventByType, .skip, .eventOffset, .jobRevision, .versionUse, .expiredVersion:
         return false

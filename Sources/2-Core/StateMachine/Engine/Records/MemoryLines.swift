@@ -18,6 +18,7 @@ extension StateMachine {
     switch kind {
     case .meta: add("meta", metaRecord(), "\(counts)")
     case .setting: add("settings", settings.encoded())
+    case .logArchive: if logArchive.revision > 0 { add("log archive", logArchive.encoded()) }
     case .zones: return ["zones \(zones.hash)"]
     case .member: return ["members \(members)"]
     case .access: if access.revision > 0 { add("access", access.encodedSwitch()) }
@@ -112,7 +113,7 @@ extension StateMachine {
       .removedJob, .skip, .ledgerEntry, .ledgerNote, .flowArchive, .flowResult, .event, .eventIndex,
       .correlation, .eventByType, .eventOffset, .answer, .bundleChunk, .moduleVersion, .audit,
       .unmaskedAudit, .outcomes, .jobDay, .earlierSettings, .jobRevision, .versionUse,
-      .expiredVersion:
+      .expiredVersion, .logBlock, .logQueue, .logTrash:
       return nil
     }
     return lines

@@ -249,7 +249,7 @@ extension StateMachine {
       .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .endSilence, .setMember, .recover,
       .raiseVersion,
-      .recordAudit, .maskAudit, .operationStep, .deliver, .countBacklog:
+      .recordAudit, .maskAudit, .archiveLogs, .operationStep, .deliver, .countBacklog:
       return .cluster()
     }
     return CommandScope(items)

@@ -64,6 +64,7 @@ extension StateMachine {
     for author in report.authors {
       add("authors", author.name, report.alert(about: author), since: author.since)
     }
+    if let alert = report.buckets.first { add("bucket", "", alert) }
     let failing = failingRecipients(since: now - .minutes(5))
     let isSevere = noticeState.operators.allSatisfy(failing.contains)
     let routes = Dictionary(grouping: report.recipients) { noticeState.route(to: $0.name) }

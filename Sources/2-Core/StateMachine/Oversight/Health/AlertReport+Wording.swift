@@ -11,7 +11,8 @@ extension AlertReport {
     case .laggingConsumer: consumers.count
     case .expiringToken: tokens.count
     case .lockedOutAuthor: authors.count
-    case .noProgress, .impairedNode, .failingLogBucket, .unspecified, .unrecognized: 0
+    case .failingLogBucket: buckets.count
+    case .noProgress, .impairedNode, .unspecified, .unrecognized: 0
     }
   }
 
@@ -25,7 +26,8 @@ extension AlertReport {
     case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
     case .expiringToken: tokens.prefix(limit).map(alert(about:))
     case .lockedOutAuthor: authors.prefix(limit).map(alert(about:))
-    case .noProgress, .impairedNode, .failingLogBucket, .unspecified, .unrecognized: []
+    case .failingLogBucket: Array(buckets.prefix(limit))
+    case .noProgress, .impairedNode, .unspecified, .unrecognized: []
     }
   }
 
@@ -35,6 +37,7 @@ extension AlertReport {
     ]
     var kinds = omitJobs ? others : [.unhealthyJob] + others
     if !authors.isEmpty { kinds.append(.lockedOutAuthor) }
+    if !buckets.isEmpty { kinds.append(.failingLogBucket) }
     let states: [JobHealth.State] = omitJobs ? [] : [.failing, .overdue, .stuck, .stale]
     let counts =
       kinds.map { ($0.protoName, count(of: $0)) } + states.map { ($0.protoName, jobs.count($0)) }
@@ -132,6 +135,13 @@ extension AlertReport {
         Review each schedule. Delete it, or take it over by editing it, for example with \
         'clusterctl schedule update \(author.schedules[0]) --description TEXT'.
         """, time: author.since)
+  }
+
+  func alert(about bucket: LogArchive.Bucket) -> Alert {
+    Alert(
+      kind: .failingLogBucket, subject: bucket.location.url,
+      message: "The log bucket is failing: \(bucket.error). Uploads and deletions are waiting.",
+      nextStep: "Check the bucket, its region, and the secret '\(bucket.location.secret)'.")
   }
 
   /// Returns the name for use in a suggested command, or a placeholder if a shell would interpret

@@ -1,4 +1,4 @@
-import Messages
+package import Messages
 public import Units
 
 /// Everything that needs an operator's attention. The overview, `status`, `doctor` and the metrics
@@ -48,6 +48,7 @@ public struct AlertReport: Sendable {
   public var consumers: [ConsumerStatistics] = []
   public var tokens: [ExpiringToken] = []
   public var authors: [LockedOutAuthor] = []
+  package var buckets: [Alert] = []
 
   public init() {}
 }
@@ -69,6 +70,7 @@ extension StateMachine {
     report.consumers = consumerStatistics()
       .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }
       .sorted { ($0.oldestPending ?? .epoch, $0.name) < ($1.oldestPending ?? .epoch, $1.name) }
+    report.buckets = logArchive.buckets.filter { !$0.error.isEmpty }.map(report.alert(about:))
     if access.isOn, !self.visibility(for: principal, as: .admin).isLimited {
       report.tokens = expiringTokens(at: report.now)
       report.authors = lockedOutAuthors

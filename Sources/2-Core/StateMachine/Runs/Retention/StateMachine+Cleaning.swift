@@ -8,6 +8,9 @@ extension StateMachine {
     _ live: borrowing LiveExecution, _ ended: borrowing FinishedExecution,
     _ output: inout ApplyOutput
   ) {
+    if !logArchive.buckets.isEmpty, live.footprint?.logBytes ?? .max >= LogArchive.minBytes {
+      output.put(LogArchive.queueKey(live.id, ended: ended.ended), [1])
+    }
     guard ledger.isOpen, !ended.isDeadLetter else { return }
     guard let footprint = live.footprint else {
       return ledger.note(.unmeasured(live.id), &output)
@@ -95,6 +98,11 @@ extension StateMachine {
       if entry.parts.contains(.payload) { output.delete(.payload, id) }
       if entry.parts.contains(.result) { output.delete(.result, id) }
       if entry.parts.contains(.oneLogChunk) { output.delete(Keys.log(id, attempt: 1, offset: 0)) }
+      if !logArchive.buckets.isEmpty,
+        entry.logBytes >= LogArchive.minBytes || entry.parts.contains(.logChunks)
+      {
+        output.put(LogArchive.queueKey(id), [1])
+      }
       if entry.parts.contains(.index) { output.delete(.byState, UInt64(entry.state.rawValue), id) }
       for label in entry.labelHashes { output.delete(.byLabel, label, id) }
       if entry.root != .none {

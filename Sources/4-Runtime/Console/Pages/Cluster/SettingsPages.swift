@@ -9,6 +9,7 @@ enum SettingsPages {
 
   private static let groups = [
     ("Retention", retention), ("Limits", limits), ("Timeouts", times), ("Security", protection),
+    ("Storage", bucket),
   ]
   static let rows = groups.flatMap { $1.under($0) }
 
@@ -78,7 +79,8 @@ enum SettingsPages {
 
   static func read(_ values: FormValues) throws(Failure) -> Settings {
     let settings = try rows.read(values, into: Settings())
-    for name in values.changed where !["retention.keep_last", "redaction_rules"].contains(name) {
+    for name in values.changed
+    where !["retention.keep_last", "redaction_rules", "log_bucket.move_after"].contains(name) {
       let isZero =
         (try? values.size(name)) == 0 || (try? values.duration(name)).map { $0.milliseconds } == 0
       guard isZero else { continue }
@@ -104,6 +106,7 @@ enum SettingsPages {
     let unset = [
       "retention.cancelled.age": "same as failed executions",
       "retention.keep_last": "3 in most cases",
+      "log_bucket.region": "us-east-1", "log_bucket.move_after": "1h",
     ]
     switch field.kind {
     case .checkbox: return field.initial.isEmpty ? "no" : "yes"
@@ -146,6 +149,16 @@ enum SettingsPages {
     .number("chain_budget", \.chainBudget, "", "Max executions per event chain"),
     .number("flow_depth", \.flowDepth, "", "Max flow depth"),
     .number("flow_width", \.flowWidth, "", "Max children, steps or hosts per parent"),
+  ]
+
+  private static let bucket: [Row] = [
+    .text("log_bucket.url", \.logBucket.orEmpty.url, "", "URL of the S3 bucket for finished logs"),
+    .text("log_bucket.region", \.logBucket.orEmpty.region, "", "Region"),
+    .text("log_bucket.secret", \.logBucket.orEmpty.secret, "", "Name of the credentials secret"),
+    .duration("log_bucket.move_after", \.logBucket.orEmpty.moveAfter, "", "Move logs after"),
+    .flag(
+      "log_bucket.delete_inherited", \.logBucket.orEmpty.deleteInherited, "",
+      "After a restore, also delete the original cluster's expired logs"),
   ]
 
   private static let times: [Row] = [

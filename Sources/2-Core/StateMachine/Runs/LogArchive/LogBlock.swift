@@ -1,0 +1,62 @@
+package import Units
+
+/// Points to consecutive log chunks in a range of an object. Its key is that of the last chunk, under
+/// another kind. Blocks are small, because one page of a joint log may need a thousand of them.
+package struct LogBlock: Sendable {
+  static let maxBytes = 32 << 10
+
+  package var bucket: UInt64
+  package var object: String
+  package var offset: Int
+  package var size: Int
+  package var hash: ContentHash
+  var chunks: Int
+  var firstKey: Bytes
+
+  static func key(ofChunk key: Bytes) -> Bytes { [Keys.Kind.logBlock.rawValue] + key.dropFirst() }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.number(bucket)
+    record.text(object)
+    for number in [offset, size] { record.number(number) }
+    record.content(hash)
+    record.number(chunks)
+    record.blob(firstKey)
+    return record.bytes
+  }
+
+  static func decode(_ stored: StoreRecord) -> LogBlock? {
+    var record = RecordReader(stored.value)
+    guard record.byte() == 1 else { return nil }
+    let block = LogBlock(
+      bucket: record.number(), object: record.text(), offset: record.count(), size: record.count(),
+      hash: record.content(), chunks: record.count(), firstKey: record.blob())
+    return record.isDamaged ? nil : block
+  }
+
+  /// Returns the blocks that a query still needs, or none if it has its response. See `withMovedLogs`.
+  package static func wanted(by answer: Bytes) -> [LogBlock] {
+    answer.last == 1 ? StoreRecord.list(answer.dropLast())?.compactMap(decode) ?? [] : []
+  }
+}
+
+extension StoreRecord {
+  var kind: Keys.Kind? { key.first.flatMap(Keys.Kind.init) }
+  var deletion: StoreRecord { StoreRecord(key: key, value: []) }
+
+  static func encode(_ records: [StoreRecord]) -> Bytes {
+    var writer = RecordWriter()
+    writer.number(records.count)
+    for record in records { for part in [record.key, record.value] { writer.blob(part) } }
+    return writer.bytes
+  }
+
+  static func list(_ bytes: ArraySlice<UInt8>) -> [StoreRecord]? {
+    var reader = RecordReader(bytes)
+    let all = (0..<reader.items()).map { _ in StoreRecord(key: reader.blob(), value: reader.blob())
+    }
+    return reader.isDamaged ? nil : all
+  }
+}

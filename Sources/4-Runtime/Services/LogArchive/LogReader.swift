@@ -1,0 +1,68 @@
+internal import Curl
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Runs every query that reads logs. If the query asks for blocks from a bucket, they are fetched and
+/// the query runs again, with all its checks.
+final class LogReader {
+  private static let maxCacheBytes = 64 << 20
+
+  private let node: Node
+  private let transfers: BucketTransfers
+  private var cache = (blocks: [ContentHash: Bytes](), bytes: 0)
+
+  init(_ node: Node) { (self.node, transfers) = (node, BucketTransfers(node, patience: 4)) }
+
+  func query(
+    _ query: Query, _ freshness: Freshness, for call: NodeCall?,
+    completion: @escaping NodeCompletion
+  ) {
+    var query = query
+    query.logBlocks = query.logBlocks ?? cache.blocks
+    node.query(query, freshness, for: call) { [self] answer in
+      guard case .success(let bytes) = answer.result else { return completion(answer) }
+      func finish(_ result: Result<Bytes, Failure>) {
+        completion(.init(result, at: answer.position))
+      }
+      let blocks = LogBlock.wanted(by: bytes)
+      guard !blocks.isEmpty else { return finish(.success(bytes.dropLast())) }
+      guard !transfers.isFull else {
+        let text = "this node is reading too many logs from the bucket: try again"
+        return finish(
+          .failure(Failure(.resourceExhausted, .quotaExceeded, text, retryAfter: .seconds(1))))
+      }
+      let locations = node.readMachine { $0.logLocations } ?? [:]
+      transfers.run(blocks.map { (locations[$0.bucket] ?? LogBucket(), $0.fetch) }) {
+        [self] outcomes in
+        if cache.bytes > Self.maxCacheBytes { cache = ([:], 0) }
+        for (block, outcome) in zip(blocks, outcomes) {
+          do throws(BucketClient.Problem) {
+            cache.blocks[block.hash] = try outcome.get()
+          } catch { return finish(.failure(block.failure(error, in: locations[block.bucket]))) }
+          cache.bytes += block.size
+          query.logBlocks?[block.hash] = cache.blocks[block.hash]
+        }
+        self.query(query, .stale, for: call, completion: completion)
+      }
+    }
+  }
+}
+
+extension LogBlock {
+  fileprivate func fetch(_ client: BucketClient) throws -> Bytes {
+    try client.get(object, offset: offset, size: size, hash: hash)
+  }
+
+  /// The code is never UNAVAILABLE, because clients would keep trying other nodes in silence.
+  fileprivate func failure(_ problem: BucketClient.Problem, in bucket: LogBucket?) -> Failure {
+    let cause =
+      bucket.map { "\($0.url): \(problem.message)" } ?? "its bucket, whose secret was deleted"
+    let step =
+      problem.isLoss ? "restore the object, if you have a copy" : "check the bucket and try again"
+    return Failure(
+      problem.isLoss ? .dataLoss : .failedPrecondition, .logUnavailable,
+      "cannot read the log object \(object) from \(cause); \(step)")
+  }
+}
