@@ -28,7 +28,7 @@ run_schedule() {
   # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser
   # and the emulator.
   side_by_side "failpoints power-cuts processes console hosts $tolerant" \
-    'commands notices handlers python package rest django launchers fuzz'
+    'commands notices handlers python package rest django launchers bucket fuzz'
   # The nodes of the kits and of `upgrade` have a low priority, so other steps would starve them.
   for kit in "${kits[@]}"; do
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi

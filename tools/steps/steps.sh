@@ -204,6 +204,9 @@ step_launchers() {
   [ "$full" = no ] || python_tests launchers slow_commands
 }
 
+describe bucket slow clients "logs in SeaweedFS: every reader, outages, a new leader and a restored copy"
+step_bucket() { python_tests bucket; }
+
 describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"
 step_notices() { python_tests notices; }
 

@@ -127,6 +127,7 @@ def second_consumer(w):
 PAYLOAD = encoded("[1, 2]")
 KEYS = "StateMachineTests/KeepingTests.swift:"
 EVENTS = "StateMachineTests/EventRetentionTests.swift:"
+ARCHIVE = "StateMachineTests/LogArchiveTests.swift:"
 SETTINGS = {
     "payload_bytes": Acts(4, then=trying("Enqueue", lambda w: {"job": w.job, "payload": PAYLOAD})),
     "result_bytes": Acts(4, then=reporting(result=PAYLOAD)),
@@ -162,6 +163,13 @@ SETTINGS = {
     "event_retention.age": Tested(EVENTS + "ageLeavesNoEventAuditEventOrMinute"),
     "event_retention.count": Tested(EVENTS + "countKeepsTheNewestAcrossAGap"),
     "event_retention.bytes": Tested(EVENTS + "bytesIncludeEventsFromBeforeTheBound"),
+    "log_bucket.url": Tested(ARCHIVE + "formerBucketIsUsedUntilItIsEmpty"),
+    "log_bucket.region": Tested(ARCHIVE + "settingNeedsItsSecretAndSurvivesAnEarlierClient"),
+    "log_bucket.secret": Tested(ARCHIVE + "objectsOfARetiredBucketAreFoundInTheCurrentOne"),
+    "log_bucket.move_after": Tested(ARCHIVE + "logsMoveWhenDueAndTinyOnesNever"),
+    "log_bucket.delete_inherited": Tested(
+        ARCHIVE + "restoredClusterDeletesInheritedObjectsOnlyWhenTold"
+    ),
     "audit_age": Tested(
         "StateMachineTests/AccessTableTests.swift:auditEventsHaveTheirOwnRetention"
     ),

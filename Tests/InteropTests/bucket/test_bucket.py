@@ -1,0 +1,150 @@
+"""Logs of a three-node cluster in SeaweedFS."""
+
+import signal
+import unittest
+import urllib.request
+
+from nodes import BIN, HOST, LOCAL_CONFIG, Cluster, eventually, free_port
+from seaweed import KEYS, Seaweed
+
+LINES = [f"line-{number:0100}" for number in range(1, 801)]
+
+
+def lines(text):
+    return [word for word in text.split() if word.startswith("line-")]
+
+
+class Bucket(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        cluster = Cluster(3, "--config", LOCAL_CONFIG, key=True, console=True)
+        cls.cluster, cls.ctl = cls.enterClassContext(cluster), cluster.ctl
+        cls.weed = Seaweed(cluster)
+        cluster.start()
+        cls.ctl("secret", "set", "s3", "--no-jobs", stdin=KEYS[0])
+        cls.ctl("settings", "set", "redaction_rules=pin[0-9]+")
+        command = "echo pin$((4710 + 1)); seq -f line-%0100g 800"
+        cls.ctl("job", "create", "talk", "--command", command)
+        # These logs exist before the bucket is set. Nothing reads them, so no node has them cached.
+        cls.unread = [cls.run_job() for _ in range(6)]
+        cls.weed.wait()
+        cls.configure(url=f"{cls.weed.url}/prefix", secret="s3", move_after="0s")
+        for execution in cls.unread:
+            cls.uploaded(execution)
+        # Rounds do not overlap, so this upload shows that the earlier logs have left the cluster.
+        cls.uploaded(cls.run_job())
+
+    @classmethod
+    def configure(cls, **values):
+        cls.ctl("settings", "set", *(f"log_bucket.{name}={text}" for name, text in values.items()))
+
+    @classmethod
+    def run_job(cls):
+        execution = cls.ctl("run", "talk", "-o", "name").strip()
+        cls.ctl("execution", "wait", execution)
+        return execution
+
+    @classmethod
+    def uploaded(cls, execution):
+        return eventually("an object", lambda: cls.weed.objects(execution))[0]
+
+    def removed(self, execution):
+        eventually("no object", lambda: not self.weed.objects(execution))
+
+    def read_error(self, execution):
+        done = self.cluster.run(BIN / "clusterctl", "execution", "logs", execution, statuses=None)
+        self.assertNotEqual(done.returncode, 0)
+        return done.stderr
+
+    def page(self, path):
+        url = f"http://{HOST}:{self.cluster.nodes['n2'].console_port}/{path}"
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url) as response:
+            return response.read().decode()
+
+    def status(self):
+        return self.ctl("status", statuses=None)
+
+    def test_every_reader_gets_a_moved_log(self):
+        execution = self.unread.pop()
+        self.assertEqual(lines(self.ctl("execution", "logs", execution, "-n", 3)), LINES[-3:])
+        for text in (
+            self.ctl("execution", "logs", execution),
+            self.ctl("execution", "logs", execution, "--follow"),
+            self.page(f"executions/{execution}/log"),
+        ):
+            self.assertEqual(lines(text), LINES)
+        self.assertIn(LINES[-1], self.page(f"executions/{execution}"))
+        self.assertIn(LINES[-1], self.page(f"api/v1/executions/{execution}?includeLogs=true"))
+        stored = self.weed.send("GET", self.uploaded(execution)).stdout
+        self.assertIn(LINES[0].encode(), stored)
+        self.assertNotIn(b"pin4711", stored)
+
+    def test_an_altered_or_missing_object_is_an_error(self):
+        execution = self.unread.pop()
+        name = self.uploaded(execution)
+        self.weed.send("PUT", name, self.weed.send("GET", name).stdout.replace(b"line", b"lime"))
+        self.assertIn("altered", self.read_error(execution))
+        self.weed.send("DELETE", name)
+        self.assertIn("NoSuchKey", self.read_error(execution))
+        self.assertIn("NoSuchKey", self.page(f"executions/{execution}"))
+
+    def test_a_silent_bucket_fails_a_read_before_the_client_gives_up(self):
+        self.weed.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.weed.process.send_signal, signal.SIGCONT)
+        self.assertIn("cannot read the log", self.read_error(self.unread.pop()))
+
+    def test_work_waits_for_new_credentials_and_a_new_leader(self):
+        old = self.unread.pop()
+        self.ctl("secret", "set", "s3", stdin="FIRSTKEY:wrong/secret+0")
+        self.ctl("execution", "delete", old, "--yes")
+        eventually("the alert", lambda: "SignatureDoesNotMatch" in self.status())
+        new = self.run_job()
+        self.cluster.nodes[self.cluster.leader()].kill()
+        self.cluster.start()
+        self.assertEqual(lines(self.ctl("execution", "logs", new)), LINES)
+        self.assertTrue(self.weed.objects(old))
+        self.ctl("secret", "set", "s3", stdin=KEYS[1])
+        self.uploaded(new)
+        self.removed(old)
+        eventually("no alert", lambda: "log bucket" not in self.status())
+        for node in self.cluster.nodes.values():
+            self.assertNotIn("/secret+", node.log.read_text())
+
+    def test_former_bucket_works_while_the_new_one_is_down(self):
+        old = self.unread.pop()
+        self.addCleanup(self.configure, url=f"{self.weed.url}/prefix")
+        self.configure(url=f"http://{HOST}:{free_port()}/logs")
+        eventually("the alert", lambda: "Connection refused" in self.status())
+        self.assertIn("Connection refused", self.page(""))
+        for execution in old, self.run_job():
+            self.assertEqual(lines(self.ctl("execution", "logs", execution)), LINES)
+        self.ctl("execution", "delete", old, "--yes")
+        self.removed(old)
+
+    def test_invalid_settings_are_rejected(self):
+        for name, text in (
+            ("url", self.weed.url.replace("http", "s3")),
+            ("url", self.weed.url.replace("//", "//key:secret@")),
+            ("url", self.weed.url + "?a=b"),
+            ("url", self.weed.url + "/a+b"),
+            ("region", "a:b"),
+        ):
+            with self.assertRaisesRegex(AssertionError, "invalid URL|such as eu-west-1"):
+                self.configure(**{name: text})
+
+    def test_restored_copy_reads_the_objects_and_does_not_delete_them(self):
+        execution, backup = self.unread.pop(), self.cluster.directory / "backup"
+        self.ctl("snapshot", "save", backup)
+        key = self.cluster.directory / "keys/secret.key"
+        copy = self.enterContext(Cluster(1, "--config", LOCAL_CONFIG, "--key-file", key))
+        node = copy.nodes["n1"]
+        place = "--data", node.data, "--name", node.name, "--address", node.address
+        copy.ctl("snapshot", "restore", backup, "--run", *place)
+        copy.start()
+        self.assertEqual(lines(copy.ctl("execution", "logs", execution)), LINES)
+        copy.ctl("execution", "delete", execution, "--yes")
+        own = copy.ctl("run", "talk", "-o", "name").strip()
+        self.uploaded(own)
+        copy.ctl("execution", "delete", own, "--yes")
+        self.removed(own)
+        self.assertEqual(lines(self.ctl("execution", "logs", execution)), LINES)
