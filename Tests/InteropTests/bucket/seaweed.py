@@ -39,11 +39,13 @@ class Seaweed:
         self.process = owner.spawn("weed", "weed", f"-logdir={folder}", "server", "-s3", *words)
 
     def wait(self) -> None:
-        """The first write waits until the server has created its volumes."""
+        """One of the first writes blocks until the server has created its volumes."""
 
         def is_writable() -> bool:
             self.send("PUT", "")
-            return self.send("PUT", "ready", b"x").returncode == 0
+            return all(
+                self.send("PUT", f"ready/{n}", bytes(9_000)).returncode == 0 for n in range(20)
+            )
 
         self.process.wait_until("a first object", is_writable, 120)
 

@@ -41,7 +41,9 @@ class Bucket(unittest.TestCase):
     @classmethod
     def run_job(cls):
         execution = cls.ctl("run", "talk", "-o", "name").strip()
-        cls.ctl("execution", "wait", execution)
+        eventually(
+            "its end", lambda: "COMPLETED" in cls.ctl("execution", "get", execution, "-o", "json")
+        )
         return execution
 
     @classmethod

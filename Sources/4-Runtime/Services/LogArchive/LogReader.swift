@@ -13,7 +13,7 @@ final class LogReader {
   private let transfers: BucketTransfers
   private var cache = (blocks: [ContentHash: Bytes](), bytes: 0)
 
-  init(_ node: Node) { (self.node, transfers) = (node, BucketTransfers(node, patience: 4)) }
+  init(_ node: Node) { (self.node, transfers) = (node, BucketTransfers(node, patience: 3)) }
 
   func query(
     _ query: Query, _ freshness: Freshness, for call: NodeCall?,

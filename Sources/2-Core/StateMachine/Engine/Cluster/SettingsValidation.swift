@@ -21,7 +21,7 @@ enum SettingsValidation {
       if mask.isEmpty, let bucket = message.logBucket { new.logBucket = bucket }
       others.removeAll { copy($0, of: message.logBucket ?? LogBucket(), to: &new.logBucket) }
       try Bounds.check(text: new.logBucket.secret, "settings.log_bucket.secret")
-      try Bounds.check(
+      _ = try Bounds.check(
         span: new.logBucket.moveAfter, "settings.log_bucket.move_after", .hours(87_840))
     }
     try check(mask: others, names: wanted)

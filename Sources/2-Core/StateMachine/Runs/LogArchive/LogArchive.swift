@@ -1,5 +1,5 @@
 package import Messages
-package import Units
+import Units
 
 /// The buckets that hold logs, and the progress of moving logs there (decision 0078).
 package struct LogArchive: Equatable, Sendable {
