@@ -3286,6 +3286,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 456, 4, 0, 0},
   {1, 0, 0, 0, 0},
@@ -6584,6 +6585,7 @@ const char *const carillon_field_names[] = {
   "region",
   "secret",
   "move_after",
+  "delete_inherited",
   NULL,
   "settings",
   "update_mask",
@@ -7055,11 +7057,11 @@ const carillon_message_rule carillon_message_rules[] = {
   {3226, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
   {3228, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
   {3232, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3279, 5, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3284, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3284, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3289, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3292, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {3279, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3285, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3285, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3293, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8069,7 +8071,7 @@ const char *const carillon_field_deprecations[] = {
   [3268] = "Use `retention`.",
   [3269] = "Use `retention`.",
   [3273] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3295] = NULL,
+  [3296] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

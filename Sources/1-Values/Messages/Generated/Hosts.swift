@@ -383,7 +383,7 @@ public struct PreviewDrainRequest: WireMessage {
 public struct PreviewDrainResponse: WireMessage {
   /// The host, with the work that is in progress there.
   public var host: Host?
-  /// The first 20 scheduled runs that no other host can serve, if the maintenance began now.
+  /// The first 20 scheduled or waiting runs that no other host can serve, if the maintenance began now.
   public var runs: [ForecastResponse.Item] = []
   /// The number of such runs, counted up to 1,000.
   public var runCount: UInt32 = 0

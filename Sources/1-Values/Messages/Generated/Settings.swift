@@ -185,12 +185,16 @@ public struct LogBucket: WireMessage {
   public var secret: String = ""
   /// How long a log stays in the cluster after its execution has ended. The default is 1 hour.
   public var moveAfter: TimeSpan?
+  /// If true, a restored or recovered cluster also deletes the expired objects of the cluster that it was
+  /// made from. Set it only if that cluster is gone for good. Every restore or recovery resets it.
+  public var deleteInherited: Bool = false
 
-  public init(url: String = "", region: String = "", secret: String = "", moveAfter: TimeSpan? = nil) {
+  public init(url: String = "", region: String = "", secret: String = "", moveAfter: TimeSpan? = nil, deleteInherited: Bool = false) {
     self.url = url
     self.region = region
     self.secret = secret
     self.moveAfter = moveAfter
+    self.deleteInherited = deleteInherited
   }
 
   public init() {}
@@ -489,6 +493,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
     if unsafe c.pointee.region.len > 0 { self.region = try unsafe Reading.text(c.pointee.region, "region") }
     if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
     if unsafe c.pointee.move_after != nil { self.moveAfter = try unsafe Reading.timeout(c.pointee.move_after, "move_after") }
+    self.deleteInherited = unsafe c.pointee.delete_inherited != 0
   }
 
   @inline(never)
@@ -506,6 +511,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
     if let moveAfter {
       unsafe c.pointee.move_after = Writing.timeout(moveAfter)
     }
+    unsafe c.pointee.delete_inherited = deleteInherited ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -514,6 +520,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
     writer.field("region", region)
     writer.field("secret", secret)
     writer.field("moveAfter", moveAfter)
+    writer.field("deleteInherited", deleteInherited)
     writer.endObject()
   }
 }

@@ -1712,6 +1712,7 @@ extension Comments {
     carillon.v1.ListWorkersResponse.note Set if the search stopped before it had filled the page.
     carillon.v1.ListWorkersResponse.workers The workers in this page.
     carillon.v1.LogBucket An S3-compatible bucket for logs.
+    carillon.v1.LogBucket.delete_inherited If true, a restored or recovered cluster also deletes the expired objects of the cluster that it was made from. Set it only if that cluster is gone for good. Every restore or recovery resets it.
     carillon.v1.LogBucket.move_after How long a log stays in the cluster after its execution has ended. The default is 1 hour.
     carillon.v1.LogBucket.region The region that requests are signed for. The default is `us-east-1`.
     carillon.v1.LogBucket.secret The name of the secret that holds the credentials, as `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.
@@ -1982,7 +1983,7 @@ extension Comments {
     carillon.v1.PreviewDrainResponse.host The host, with the work that is in progress there.
     carillon.v1.PreviewDrainResponse.quiet_time The start of the first period of that duration in which no work needs the host, judged by the usual durations. It is absent if there is no such period before `search_end_time`.
     carillon.v1.PreviewDrainResponse.run_count The number of such runs, counted up to 1,000.
-    carillon.v1.PreviewDrainResponse.runs The first 20 scheduled runs that no other host can serve, if the maintenance began now.
+    carillon.v1.PreviewDrainResponse.runs The first 20 scheduled or waiting runs that no other host can serve, if the maintenance began now.
     carillon.v1.PreviewDrainResponse.search_end_time The end of the search, which covers a week beyond the duration, or 1,000 scheduled runs.
     carillon.v1.PreviewRunRequest.command The request to run a one-off command.
     carillon.v1.PreviewRunRequest.request The request to run a job. Set either this field or `command`.

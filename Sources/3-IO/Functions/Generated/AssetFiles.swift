@@ -821,7 +821,9 @@ def _instance(value: Any, cls: Any, arguments: tuple[Any, ...], path: str) -> An
     if issubclass(cls, enum.Enum):
         return cls(value)
     if issubclass(cls, (date, time)):
-        return cls.fromisoformat(re.sub("Z$", "+00:00", _expect(value, str)))
+        # Before Python 3.11, a fraction must have three or six digits. Swift and Go send up to nine.
+        text = re.sub(r"\.\d+", lambda found: found[0].ljust(7, "0")[:7], _expect(value, str))
+        return cls.fromisoformat(re.sub("Z$", "+00:00", text))
     if cls is timedelta:
         return timedelta(seconds=_expect(value, int, float))
     if cls is float:

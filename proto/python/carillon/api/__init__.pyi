@@ -6615,11 +6615,13 @@ class LogBucket(_Message):
     region: _b.str
     secret: _b.str
     move_after: _duration.Duration
+    delete_inherited: _b.bool
     def __init__(_self, *,
         url: _b.str | None = ...,
         region: _b.str | None = ...,
         secret: _b.str | None = ...,
         move_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        delete_inherited: _b.bool | None = ...,
     ) -> None: ...
 class GetSettingsRequest(_Message):
     def __init__(_self

@@ -666,7 +666,7 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   (ProtobufCMessageInit) carillon__v1__settings__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__log_bucket__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__log_bucket__field_descriptors[5] =
 {
   {
     "url",
@@ -716,8 +716,21 @@ static const ProtobufCFieldDescriptor carillon__v1__log_bucket__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "delete_inherited",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__LogBucket, delete_inherited),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__log_bucket__field_indices_by_name[] = {
+  4,   /* field[4] = delete_inherited */
   3,   /* field[3] = move_after */
   1,   /* field[1] = region */
   2,   /* field[2] = secret */
@@ -726,7 +739,7 @@ static const unsigned carillon__v1__log_bucket__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__log_bucket__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__log_bucket__descriptor =
 {
@@ -736,7 +749,7 @@ const ProtobufCMessageDescriptor carillon__v1__log_bucket__descriptor =
   "Carillon__V1__LogBucket",
   "carillon.v1",
   sizeof(Carillon__V1__LogBucket),
-  4,
+  5,
   carillon__v1__log_bucket__field_descriptors,
   carillon__v1__log_bucket__field_indices_by_name,
   1,  carillon__v1__log_bucket__number_ranges,

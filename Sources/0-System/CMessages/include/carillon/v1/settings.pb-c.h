@@ -97,10 +97,11 @@ struct  Carillon__V1__LogBucket
   ProtobufCBinaryData region;
   ProtobufCBinaryData secret;
   Google__Protobuf__Duration *move_after;
+  protobuf_c_boolean delete_inherited;
 };
 #define CARILLON__V1__LOG_BUCKET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__log_bucket__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__GetSettingsRequest
