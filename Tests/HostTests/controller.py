@@ -20,7 +20,7 @@ class Cluster:
         self.folder = WORK / "cluster"
         self.folder.mkdir()
         flags = "--workers", 0, "--tls-directory", "pki/n1"
-        node = nodes.Cluster(1, *flags, directory=self.folder, programs=BIN).nodes["n1"]
+        node = nodes.Cluster(1, *flags, key=True, directory=self.folder, programs=BIN).nodes["n1"]
         self.port = node.port
         self.environment = {**ENVIRONMENT, "HOME": str(self.folder)}
         self.ctl("cert init pki", "--node", f"n1=127.0.0.1,{GUEST_ENDPOINT.split(':')[0]}")
@@ -32,10 +32,10 @@ class Cluster:
         # An emulated worker on a busy host can be silent for longer than the default allows.
         self.ctl("settings set session_ttl=2m")
 
-    def ctl(self, words: str, *arguments: str, status: int | None = 0) -> str:
+    def ctl(self, words: str, *arguments: str, status: int | None = 0, **options) -> str:
         """Runs clusterctl with the words, split at blanks, and then the arguments as they are."""
         command = [BIN / "clusterctl", *words.split(), "--timeout", f"{PATIENCE}s", *arguments]
-        return run(*command, status=status, cwd=self.folder, env=self.environment)
+        return run(*command, status=status, cwd=self.folder, env=self.environment, **options)
 
     def objects(self, words: str, *arguments: str, status: int | None = 0) -> list[dict]:
         output = self.ctl(f"{words} -o json", *arguments, status=status)

@@ -16,6 +16,7 @@ from machine import BARE_ROOT, BIN, DEB, Machine, run, with_package_file
 CACHE = Path(os.environ["CARILLON_TEST_EMULATOR"])
 # With random addresses, QEMU would translate a program's code again for every process.
 KERNEL_FLAGS = "console=ttyS0 quiet panic=-1 mitigations=off no_timer_check nowatchdog norandmaps"
+SYSTEMD = "/lib/systemd/systemd"
 AGENT_UNIT = """[Service]
 ExecStart=/opt/emulator/agent
 [Install]
@@ -32,10 +33,14 @@ class Emulator:
         shutil.copytree(CACHE, image.root / "opt/emulator")
         shutil.copy(Path(__file__).with_name("agent"), image.root / "opt/emulator")
         image.sh("useradd --create-home ann; rm -r /var/lib/apt/lists /var/cache/apt")
-        disk = image.folder / "disk"
-        run("mkfs.ext4", "-q", "-O", "^has_journal", "-d", image.root, disk, "3G")
+        self.disk, self.init = image.folder / "disk", init
+        run("mkfs.ext4", "-q", "-O", "^has_journal", "-d", image.root, self.disk, "3G")
 
         self.console = image.folder / "console"
+        atexit.register(self.power_off)
+        self.boot()
+
+    def boot(self) -> None:
         ours, theirs = socket.socketpair()
         relay = f"{CACHE}/busybox nc 127.0.0.1 {cluster().port}"
         options = {
@@ -43,8 +48,8 @@ class Emulator:
             "-cpu": "Westmere",
             "-m": "2048",
             "-kernel": CACHE / "vmlinuz",
-            "-append": f"{KERNEL_FLAGS} root=/dev/nvme0n1 rw rootwait init={init}",
-            "-drive": f"file={disk},format=raw,if=none,id=disk,cache=unsafe",
+            "-append": f"{KERNEL_FLAGS} root=/dev/nvme0n1 rw rootwait init={self.init}",
+            "-drive": f"file={self.disk},format=raw,if=none,id=disk,cache=unsafe",
             "-device": "nvme,drive=disk,serial=disk",
             "-nic": f"user,model=virtio,restrict=on,guestfwd=tcp:{GUEST_ENDPOINT}-cmd:{relay}",
             "-chardev": f"socket,id=agent,fd={theirs.fileno()}",
@@ -58,11 +63,22 @@ class Emulator:
             pass_fds=[theirs.fileno()],
         )
         theirs.close()
-        atexit.register(self.power_off)
         ours.settimeout(2 * PATIENCE)
         self.agent = ours.makefile("rwb")
+        ours.close()
         while not self.answer().endswith(b"ready\n"):
             pass
+
+    def reboot(self) -> None:
+        """Lets systemd shut the machine down, which ends QEMU, and boots the same disk again."""
+        self.send("systemctl reboot")
+        self.process.wait(PATIENCE)
+        self.agent.close()
+        self.boot()
+
+    def send(self, script: str) -> None:
+        self.agent.write(base64.b64encode(script.encode()) + b"\n")
+        self.agent.flush()
 
     def power_off(self) -> None:
         self.process.kill()
@@ -81,8 +97,7 @@ class Emulator:
 
     def sh(self, script: str, status: int | None = 0) -> str:
         """Runs a script as root, and returns both outputs. It has to end with this status."""
-        self.agent.write(base64.b64encode(script.encode()) + b"\n")
-        self.agent.flush()
+        self.send(script)
         code, _, encoded = self.answer().partition(b" ")
         output = base64.b64decode(encoded).decode(errors="replace")
         if status is not None and int(code) != status:
@@ -106,18 +121,22 @@ def plain_host() -> Emulator:
     return host
 
 
-@functools.cache
-def systemd_host() -> Emulator:
-    """A machine with systemd as process 1, and with the package installed."""
+def systemd_image(*packages: str) -> Machine:
+    """The files of a machine with systemd, Carillon's package and the given ones."""
     if not DEB.is_file():
         raise AssertionError("this test needs the package: run it with --systemd")
     image = with_package_file(Machine("systemd", [BARE_ROOT]))
     image.write("/etc/systemd/system/agent.service", AGENT_UNIT)
     image.write("/etc/systemd/system/carillon-.service.d/slow.conf", SLOW_MACHINE)
     image.sh(
-        """apt install --no-install-recommends ./carillon_*.deb sudo
+        f"""apt install --no-install-recommends ./carillon_*.deb sudo {" ".join(packages)}
         rm carillon_*.deb /etc/resolv.conf; echo localhost >/etc/hostname
         echo 127.0.0.1 localhost >/etc/hosts
         systemctl enable agent; systemctl mask getty.target timers.target"""
     )
-    return Emulator(image, "/lib/systemd/systemd")
+    return image
+
+
+@functools.cache
+def systemd_host() -> Emulator:
+    return Emulator(systemd_image(), SYSTEMD)

@@ -27,11 +27,11 @@ ENVIRONMENT = {
 PRELUDE = 'sudo() { "$@"; }; apt() { apt-get --yes "$@"; }; cd /srv; '
 
 
-def run(*command: object, status: int | None = 0, **options) -> str:
+def run(*command: object, status: int | None = 0, stdin=subprocess.DEVNULL, **options) -> str:
     """Both outputs of a command, which has to end with this status."""
     done = subprocess.run(
         [str(word) for word in command],
-        stdin=subprocess.DEVNULL,
+        stdin=stdin,
         stdout=subprocess.PIPE,
         stderr=subprocess.STDOUT,
         text=True,
