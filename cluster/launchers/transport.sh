@@ -24,7 +24,8 @@ copy_to() {
 # begin_script FILE…: opens a group, which the caller closes. The other shell reads the whole group before it
 # runs any of it, so a script that is cut off does nothing.
 begin_script() {
-  printf '{ id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" "$(quote "${CARILLON_BACKGROUND:-}")"
+  printf '{ id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" \
+    "$(quote "${CARILLON_BACKGROUND_MODE:-}")"
   (cd "${0%/*}" && cat remote.sh "$@")
 }
 
@@ -72,7 +73,7 @@ start_script() {
 exec_command() {
   local program=$CARILLON_SHELL argument arguments stream mark=$CARILLON_LAUNCH_ID
   # This marks the command's processes. The launcher, which may be on the same host, does not have it.
-  [ "${CARILLON_BACKGROUND:-}" != keep ] || mark=keep-$mark
+  [ "${CARILLON_BACKGROUND_MODE:-}" != keep ] || mark=keep-$mark
   quote export "CARILLON_LAUNCHED=$mark" && echo
   [ -z "$CARILLON_DIRECTORY" ] ||
     require "$(quote cd "$CARILLON_DIRECTORY")" "cannot enter the directory '$CARILLON_DIRECTORY'" 2

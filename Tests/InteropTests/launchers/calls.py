@@ -34,7 +34,7 @@ class Call:
             shutil.chown(path, attempt.caller)
         variables = attempt.variables | variables | {k: folder / v for k, v in places.items()}
         command = [*as_user(attempt.caller), *(f"CARILLON_{k}={v}" for k, v in variables.items())]
-        keeps_locally = (attempt.launcher, variables.get("BACKGROUND")) == ("podman", "keep")
+        keeps_locally = (attempt.launcher, variables.get("BACKGROUND_MODE")) == ("podman", "keep")
         result = "" if keeps_locally else "3>result"
         command += "sh", "-c", f'exec "$@" <input >out 2>err {result} 4>lines', "sh"
         command += PREFIX / "share/carillon/launchers" / attempt.launcher, verb

@@ -21,14 +21,14 @@ def setUpModule():
 
 class Commands:
     def test_cancelled_attempt_keeps_nothing(self):
-        attempt = self.attempt("(trap '' TERM; SLEEP) & wait", BACKGROUND="keep")
+        attempt = self.attempt("(trap '' TERM; SLEEP) & wait", BACKGROUND_MODE="keep")
         call = attempt.run()
         attempt.asleep()
         call.signal(signal.SIGTERM).expect(143)
         self.assertFalse(attempt.sleepers())
 
     def test_attempt_can_wait_for_its_background_processes(self):
-        attempt = self.attempt("(SLEEP; echo 7 >&3) &", BACKGROUND="wait")
+        attempt = self.attempt("(SLEEP; echo 7 >&3) &", BACKGROUND_MODE="wait")
         call = attempt.run()
         eventually("the note", lambda: "waiting for these" in call.read("out"))
         attempt.asleep()
@@ -123,7 +123,7 @@ class SSH(Commands, unittest.TestCase):
         for folders in f"{TOP}/bash:{servers.PATH}", f"{TOP}/busybox":
             server = SSHServer(f"SetEnv=PATH={folders}")
             for mode, count in ("", 0), ("keep", 1):
-                attempt = ssh("setsid SLEEP & echo 1 >&3", server, BACKGROUND=mode)
+                attempt = ssh("setsid SLEEP & echo 1 >&3", server, BACKGROUND_MODE=mode)
                 call = attempt.run().expect()
                 self.assertEqual((call.result, call.is_clean, call.error), ("1\n", True, ""))
                 attempt.stop().expect()

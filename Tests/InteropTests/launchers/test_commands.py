@@ -69,7 +69,7 @@ class Commands:
 
     def test_kept_processes_survive_stop_and_can_still_write(self):
         command = f"(SLEEP; echo a; echo b >&2; : >{SHARED}/$CARILLON_EXECUTION) & echo up"
-        attempt = self.attempt(command, BACKGROUND="keep")
+        attempt = self.attempt(command, BACKGROUND_MODE="keep")
         log = attempt.run().expect().log
         self.assertIn("up\n", log)
         self.assertIn("keep running", log)

@@ -53,7 +53,9 @@ class Contract(unittest.TestCase):
 
     def test_checks_outcomes_and_corrections_reach_the_cluster(self):
         worker = self.worker("only").wait_for("its check failed: exit code 1: no engine")
-        report = """echo '{"outcome": "not_started"}' >&4; echo $CARILLON_BACKGROUND >&2; exit 9"""
+        report = (
+            """echo '{"outcome": "not_started"}' >&4; echo $CARILLON_BACKGROUND_MODE >&2; exit 9"""
+        )
         flags = "--with=pin=wrong", "--keep-background", "--success-exit-code=9", "--retries=0"
         run = self.start("fixed", report, *flags)
         self.until(worker, run, "stopError")

@@ -94,7 +94,7 @@ extension HandlerPlan {
     variables["CARILLON_CLEAN_FILE"] = LauncherCall.cleanFile(in: scratch)
     variables["CARILLON_CLEAN"] = call.isClean ? "1" : ""
     variables["CARILLON_ELSEWHERE"] = call.isElsewhere ? "1" : ""
-    variables["CARILLON_BACKGROUND"] =
+    variables["CARILLON_BACKGROUND_MODE"] =
       launch.keepBackground ? "keep" : launch.waitForBackground ? "wait" : ""
     variables["SHELL"] = "/bin/sh"
     return variables
