@@ -291,6 +291,16 @@ groups:
           summary: "{{ $labels.job }}: access tokens that expire soon or expired recently: {{ $value }}"
           runbook: docs/operate/alarms.md#carillontokenexpires
 
+      - alert: CarillonLogBucketFails
+        expr: |
+          max by (job) (last_over_time(carillon_failing_log_buckets[2m])) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: log buckets in which uploads or deletions fail: {{ $value }}"
+          runbook: docs/operate/alarms.md#carillonlogbucketfails
+
       - alert: CarillonOverloaded
         expr: |
           sum by (job) (rate(carillon_overload_rejections_total[2m])) > 0

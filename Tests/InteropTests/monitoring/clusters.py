@@ -80,6 +80,7 @@ class Story:
     """A cluster scraped as one Prometheus job. Subclasses prepare its nodes and inject faults."""
 
     size = 3
+    has_secrets = False
     # The alarms that the story causes.
     alarms = ()
     # The reason why the story cannot run on this machine, if any.
@@ -94,6 +95,7 @@ class Story:
             *("--config", "clusterd.json"),
             console=True,
             metrics=True,
+            key=self.has_secrets,
             directory=self.directory,
         )
         self.cluster.environment["PATH"] = f"{BIN}:{os.environ['PATH']}"

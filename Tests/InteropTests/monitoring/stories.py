@@ -266,19 +266,25 @@ class Consumers(Story):
 
 
 class Fleet(Story):
-    """A host's worker is killed, and a token has two days left."""
+    """A host's worker is killed, a token has two days left, and a log bucket's secret is invalid."""
 
     size = 1
-    alarms = ("CarillonHostAway", "CarillonTokenExpires")
+    has_secrets = True
+    alarms = ("CarillonHostAway", "CarillonTokenExpires", "CarillonLogBucketFails")
 
     def furnish(self):
         self.cluster.add_worker("w1", "--label", "host=db1").kill()
         self.ctl("access", "enable")
         self.ctl("access", "grant", "ci", "publisher", "--days", "2")
+        self.cluster.ctl("secret", "set", "s3", stdin="not-a-pair-of-keys")
+        url = f"http://{self.nodes[0].instance}/logs"
+        self.ctl("settings", "set", f"log_bucket.url={url}", "log_bucket.secret=s3")
 
     def story(self):
         self.fires("CarillonTokenExpires")
         self.ctl("access", "rotate", "ci", "--days", "90")
+        self.fires("CarillonLogBucketFails")
+        self.ctl("settings", "reset", "log_bucket")
         self.fires("CarillonHostAway", host="db1")
         self.fix_by_page("CarillonHostAway")
         self.ends(*self.alarms)
