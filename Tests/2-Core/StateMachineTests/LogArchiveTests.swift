@@ -163,6 +163,47 @@ struct LogArchiveTests {
     }
   }
 
+  @Test mutating func manyLogsShareTheBytesOfARound() throws {
+    use("one")
+    try settle()
+    try run(chunks: 2, bytes: 270_000)
+    for _ in 0..<31 { try run() }
+    let (round, command) = try plan()
+    _ = apply(command) && apply(transfer(round))
+    #expect(objects.count == 32 && storedChunks == 1)
+    try settle()
+    #expect(storedChunks == 0 && node.records(.logQueue).isEmpty)
+  }
+
+  /// The second pass offers all blocks, as a node's cache does after an admin has read the log.
+  @Test mutating func narrowedRoleGetsOnlyItsOwnMovedLogs() throws {
+    node.flowJob("flow", ["a": [], "b": []])
+    let ids = [try run("a"), try run("b"), try run("flow")]
+    let enable = EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann"))
+    #expect(node.send(.enableAccess, enable, principal: "anonymous").isSuccess)
+    #expect(node.grant("vic", .viewer, Binding(names: ["a", "flow"])).isSuccess)
+    func read(_ node: SingleNode, _ blocks: [ContentHash: Bytes]) -> [CommandOutcome] {
+      ids.map {
+        let request = ListLogsRequest(execution: $0.text, parts: $0 == ids[2])
+        var query = Query(.listLogs, request.encoded())
+        (query.principal, query.logBlocks) = ("vic", blocks)
+        return node.query(query)
+      }
+    }
+    let before = read(node, [:])
+    use("one")
+    try settle()
+    #expect(storedChunks == 0 && before.map(\.reason) == [nil, .notFound, nil])
+    #expect(read(node, [:])[1] == before[1] && read(node, [:])[0] != before[0])
+    let cache = Dictionary(uniqueKeysWithValues: objects.values.map { (ContentHash(of: $0), $0) })
+    #expect(read(node, cache) == before)
+  }
+
+  @Test mutating func jobsLoseTheirAccessToTheCredentials() {
+    use("one")
+    #expect(["one", "two"].map { node.machine.secrets[$0]?.definition.noJobs } == [true, false])
+  }
+
   @Test mutating func logsMoveWhenDueAndTinyOnesNever() throws {
     try delete(run())
     #expect(isClean && node.records(.logArchive).isEmpty)

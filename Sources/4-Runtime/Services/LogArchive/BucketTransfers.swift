@@ -43,9 +43,7 @@ final class BucketTransfers {
   /// Stops at the first failure, which then also stands for the remaining requests.
   private static func perform(
     _ works: [Work], connect: @escaping @Sendable () throws -> BucketClient
-  )
-    async -> [Outcome]
-  {
+  ) async -> [Outcome] {
     await withCheckedContinuation { caller in
       let isStarted = TransferThread.start {
         var results: [Outcome] = []

@@ -39,9 +39,7 @@ final class ExecutionFollower {
     _ request: FollowExecutionRequest, _ call: NodeCall, _ context: ServiceContext
   ) {
     do throws(Failure) {
-      let follower = ExecutionFollower(
-        request, call, context, try FollowPosition(request.position))
-      follower.begin()
+      ExecutionFollower(request, call, context, try FollowPosition(request.position)).begin()
     } catch {
       call.fail(error, at: context.node.appliedPosition)
     }

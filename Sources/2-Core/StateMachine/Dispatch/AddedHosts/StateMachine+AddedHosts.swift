@@ -30,7 +30,7 @@ extension StateMachine {
     } else if old == nil, hosts.added.all.count >= AddedHostTable.maxHosts {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }
-    let key = secretToReserve(for: host)
+    let key = secretToReserve(host.connection.secret)
     if !request.validateOnly {
       if let key {
         _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
@@ -45,10 +45,10 @@ extension StateMachine {
     }
   }
 
-  /// Returns the host's secret if jobs must lose their access to it. They keep it if one of them relies
+  /// Returns the secret's name if jobs must lose their access to it. They keep it if one of them relies
   /// on it, or if the secret is already a key, in which case an admin has chosen to share it.
-  private func secretToReserve(for host: AddedHost) -> String? {
-    guard let key = secrets[host.connection.secret], !key.definition.noJobs,
+  func secretToReserve(_ name: String) -> String? {
+    guard let key = secrets[name], !key.definition.noJobs,
       !hosts.added.all.contains(where: { $0.connection.secret == key.name })
     else { return nil }
     let isUsed = jobs.order.contains { job in

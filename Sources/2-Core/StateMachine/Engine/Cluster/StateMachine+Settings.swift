@@ -18,6 +18,10 @@ extension StateMachine {
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
     }
+    // A job that had the bucket's credentials could read the logs of all other jobs.
+    if let key = secretToReserve(new.logBucket.secret), key != settings.logBucket.secret {
+      _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
+    }
     // Compare the encoded bytes, because Swift's string equality depends on its Unicode version.
     if new.encoded() != settings.encoded() {
       new.number += 1

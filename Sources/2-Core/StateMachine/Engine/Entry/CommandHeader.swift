@@ -95,7 +95,7 @@ public struct Command: Hashable, Sendable {
   public var weight: Int {
     switch header.kind {
     case .enqueueItems: max(1, EnqueueItemsCommand.count(in: body))
-    case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue, .clean:
+    case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue, .clean, .archiveLogs:
       max(1, body.count / 24)
     case .startCancel, .startDiscard: max(1, body.count / 8)
     case .operationStep: StateMachine.maxPerStep

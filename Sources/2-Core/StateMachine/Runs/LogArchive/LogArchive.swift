@@ -13,6 +13,8 @@ package struct LogArchive: Equatable, Sendable {
     /// Whether a probe has succeeded since the last failure or change of the settings.
     var isReady = false
     package var error = ""
+
+    func isCurrent(_ setting: LogBucket) -> Bool { !isInherited && location.url == setting.url }
   }
 
   /// A smaller log stays in the cluster, where it costs less than the requests for an object.
@@ -126,8 +128,4 @@ extension StateMachine {
     }
     return .success([])
   }
-}
-
-extension LogArchive.Bucket {
-  func isCurrent(_ setting: LogBucket) -> Bool { !isInherited && location.url == setting.url }
 }

@@ -19,7 +19,8 @@ package struct LogRound: Sendable {
   private static let maxItems = 128
   private static let maxUploads = 32
   private static let maxChunks = 1_000
-  private static let maxObjectBytes = 1 << 20
+  /// The logs of one round share 8 MiB, because the survey copies them on the event loop.
+  private static func objectBytes(among logs: Int) -> Int { (8 << 20) / max(8, logs) }
 
   package private(set) var archive: LogArchive
   package let locations: [UInt64: LogBucket]
@@ -49,10 +50,9 @@ package struct LogRound: Sendable {
 
   /// Answers with the records that the round works on.
   func survey(settled: UInt64, now: Instant) -> QueryStep {
-    @Sendable func scan(_ lower: Bytes, _ upper: Bytes, _ limit: Int) -> StoreRead {
-      .scan(
-        .init(lower: lower, upper: upper), reversed: false, limit: limit, bytes: Self.maxObjectBytes
-      )
+    @Sendable func scan(_ from: Bytes, _ to: Bytes, _ limit: Int, bytes: Int = 1 << 20) -> StoreRead
+    {
+      .scan(.init(lower: from, upper: to), reversed: false, limit: limit, bytes: bytes)
     }
     let (queue, first) = (Keys.all(.logQueue), Keys.key(.logQueue, 1))
     var reads = [scan(queue.lower, current == nil ? queue.upper : first, Self.maxItems)]
@@ -72,13 +72,14 @@ package struct LogRound: Sendable {
       scan(Keys.key(.logTrash, $0.id), Keys.key(.logTrash, $0.id, settled), Self.maxItems)
     }
     return .read(reads[...], perRound: 8) { found in
+      let logs = found.dropFirst().joined().count { $0.kind == .logQueue }
       let parts = found.joined().compactMap { item -> StoreRead? in
         guard item.kind == .logQueue, let id = Keys.secondID(item.key) else { return nil }
         if Keys.number(item.key) == 0 {
           return scan(Keys.key(.logBlock, id), Keys.key(.logBlock, id.rawValue + 1), Self.maxItems)
         }
-        return current == nil
-          ? nil : scan(Keys.attemptLog(id, 1), Keys.key(.log, id.rawValue + 1), Self.maxChunks)
+        let (end, size) = (Keys.key(.log, id.rawValue + 1), Self.objectBytes(among: logs))
+        return current == nil ? nil : scan(Keys.attemptLog(id, 1), end, Self.maxChunks, bytes: size)
       }
       return .read(parts[...], perRound: 8, after: found) {
         .answer(StoreRecord.encode(Array($0.joined())))
@@ -135,10 +136,8 @@ package struct LogRound: Sendable {
         if transfer.deletes { bucket.objects -= 1 }
       }
       // A probe alone does not end the alert, because a full bucket may still accept it.
-      let (error, isTried) = (
-        own.compactMap(\.1).first, bucket.isReady || !active.contains(bucket.id)
-      )
-      bucket.error = error ?? (isTried ? "" : bucket.error)
+      let error = own.compactMap(\.1).first
+      bucket.error = error ?? (bucket.isReady || !active.contains(bucket.id) ? "" : bucket.error)
       if !own.isEmpty { bucket.isReady = error == nil }
       archive.buckets[index] = bucket
     }
@@ -173,8 +172,9 @@ package struct LogRound: Sendable {
   ) -> StoreRecord {
     let bucket = archive.buckets[index].id
     let entry = trash(name, in: bucket, revision: archive.revision)
-    let isAll = chunks.count < Self.maxChunks && chunks.storedBytes < Self.maxObjectBytes / 2
-    var changes = (chunks + [entry] + (isAll ? [item] : [])).map(\.deletion)
+    let isSmall = chunks.storedBytes < Self.objectBytes(among: 2 * Self.maxUploads)
+    var changes = (chunks + [entry]).map(\.deletion)
+    if isSmall, chunks.count < Self.maxChunks { changes.append(item.deletion) }
     var (content, rest) = (Bytes(), chunks[...])
     while let first = rest.popFirst() {
       var (group, size) = ([first], first.value.count)
