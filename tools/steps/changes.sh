@@ -23,6 +23,8 @@ watched_paths=(
   'handlers: '{Tests/InteropTests/handlers,cluster/examples/{nightly-etl,rolling-restart}}
   'launchers: '{cluster/launchers,Sources/4-Runtime/Worker/Launchers,Tests/InteropTests/launchers}
   'bucket: '{Sources/3-IO/Curl,Sources/{2-Core/StateMachine/Runs,4-Runtime/Services}/LogArchive,Tests/InteropTests/bucket}
+  'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker}}
+  'conformance: '{Tests/{ConformanceTests,4-Runtime/ScriptedWorker},tools/conformance}
   'notices: '{Sources/3-IO/Notices,Tests/InteropTests/notices}
   'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}

@@ -38,5 +38,5 @@ run_schedule() {
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover py-library node languages neighbours "$demanding"
+  alone "$first" load failover conformance py-library node languages neighbours "$demanding"
 }

@@ -189,6 +189,9 @@ step_node() {
 describe django slow clients "the guide's Django application on PostgreSQL: a database restart, a deploy, a killed leader"
 step_django() { python_tests django-tasks; }
 
+describe conformance slow clients "the Python, Node.js and Swift workers: rejected reports, lost leases, a killed leader"
+step_conformance() { tests tools/conformance --bin $bin --library python node swift; }
+
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
 step_rest() { python_tests rest; }
 
