@@ -63,6 +63,7 @@ class Contract(unittest.TestCase):
         self.cluster.ctl("job", "update", "fixed", "--with=pin=right")
         (attempt,) = self.until(worker, run, "endTime")["attempts"]
         self.assertEqual((attempt["reason"], attempt["error"]), ("NOT_STARTED", "keep"))
+        self.assertNotIn("exitCode", attempt)
 
     def test_another_worker_stops_the_attempt_before_its_retry(self):
         first = self.worker("first")

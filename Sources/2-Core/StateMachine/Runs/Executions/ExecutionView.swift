@@ -172,6 +172,12 @@ extension Rendering {
     attempt.exitCode = record.exitCode
     attempt.logEnd = record.logged
     record.details.fill(&attempt)
+    // The record holds 0 if a launcher has reported that there is no exit code.
+    if record.outcome != .completed, record.exitCode == 0,
+      ["NOT_STARTED", "DISCONNECTED", "OUTCOME_UNKNOWN", "STOP_CONFIRMED"].contains(attempt.reason)
+    {
+      attempt.exitCode = nil
+    }
     return attempt
   }
 
