@@ -5,6 +5,12 @@ import Units
 @testable import Worker
 
 @Suite struct FollowUpTests {
+  @Test(arguments: ["QUEUE_FULL", "PAYLOAD_TOO_LARGE"])
+  func reportThatCanNeverFitIsNotRepeated(reason: String) {
+    let refusal = WorkerInput.Refusal(code: 8, reason: reason, message: "")
+    #expect(refusal.isTransient == (reason == "QUEUE_FULL"))
+  }
+
   @Test func payloadIsExactOrTheCallFails() throws {
     let attempt = InProcessAttempt(
       Lease(), Grant(Lease()), secrets: ["key": Bytes("s3cret-value".utf8)], workerHost: ""

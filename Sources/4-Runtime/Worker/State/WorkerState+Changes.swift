@@ -151,7 +151,7 @@ extension WorkerInput.Refusal {
   /// Whether the same change may be accepted later. This is true of RESOURCE_EXHAUSTED, ABORTED,
   /// UNAVAILABLE and DEADLINE_EXCEEDED, unless the reason says otherwise.
   var isTransient: Bool {
-    (code == 14 || code == 10 || code == 4 || code == 8 && reason != "RESULT_TOO_LARGE")
+    (code == 14 || code == 10 || code == 4 || code == 8 && !reason.hasSuffix("_TOO_LARGE"))
       && !isOver
   }
 
