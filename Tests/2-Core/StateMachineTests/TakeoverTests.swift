@@ -89,6 +89,19 @@ extension SingleNode {
 }
 
 @Suite struct TakeoverTests {
+  @Test(arguments: [("stop-anywhere", 1), ("stop-on-host", 0)])
+  func onlyARemoteAttemptFreesItsSlotWhileItsStopFails(trait: String, freed: Int) throws {
+    var run = try Launched(trait)
+    let (session, grant) = (run.grant.session, run.grant)
+    let before = try #require(run.node.machine.session(session)?.room)
+    for _ in 0..<2 { run.failToStop(session) }
+    #expect(run.isRunning && run.node.machine.session(session)?.room == before + freed)
+    try run.node.continueReloaded()
+    #expect(run.node.machine.session(session)?.room == before + freed)
+    run.node.fail(grant)
+    #expect(run.node.machine.session(session)?.room == before + 1)
+  }
+
   @Test func theRetryStartsOnlyAfterAnotherWorkerHasConfirmedTheStop() throws {
     var run = try Launched()
     run.expectNoTakeover(by: run.other)

@@ -248,7 +248,7 @@ enum Admission {
 extension SessionState {
   /// The number of additional executions that the worker may start.
   @inline(__always)
-  var room: Int { isDraining ? 0 : Int(capacity) - leases.count }
+  var room: Int { isDraining ? 0 : Int(capacity) &+ Int(freedSlots) &- leases.count }
 
   /// Whether the worker will request more work, which it does unless it is draining or silent.
   var requestsWork: Bool { !isDraining && silentSince == nil }

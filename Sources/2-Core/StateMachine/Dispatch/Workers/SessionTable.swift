@@ -34,6 +34,8 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var process: UInt32 = 0
   /// Whether this is a copy that represents an added host. It is not stored.
   var isStandIn = false
+  /// The number of leases that occupy no slot. `countFreedSlots` rebuilds it at load time.
+  var freedSlots: UInt8 = 0
   /// The executions that the session holds, in grant order. The list is rebuilt from the executions
   /// at load time.
   public internal(set) var leases: [RecordID] = []

@@ -77,6 +77,17 @@ extension StateMachine {
     putLive(slot, &output)
   }
 
+  /// Frees the slots of remote attempts that cannot be stopped, so that dead hosts do not keep a worker
+  /// from serving the others. Their number is limited, because the worker keeps calling `stop` for each.
+  @inline(never)
+  mutating func countFreedSlots(of session: RecordID) {
+    guard let index = sessions.index(of: session) else { return }
+    let count = sessions[index].leases.compactMap(executions.slot(of:)).count {
+      executions[$0].stopFailure != nil && executions[$0].launch?.has(.stopAnywhere) == true
+    }
+    sessions[index].freedSlots = UInt8(min(count, 100))
+  }
+
   /// - Returns: whether the worker has been asked to end the attempt, or nil if the lease has ended.
   mutating func reportStopFailure(
     _ lease: LeaseID, error: String, session: RecordID, _ output: inout ApplyOutput
@@ -89,6 +100,7 @@ extension StateMachine {
       executions[slot].stopFailure = StopFailure(since: before?.since ?? time, error: error)
       putLive(slot, &output)
       output.leaderEffects.append(.changed(execution: lease.execution))
+      countFreedSlots(of: executions[slot].session)
       if before == nil { doubtHost(of: slot, &output) }
       if before == nil { checkSoon(executions[slot].job, &output) }
     }

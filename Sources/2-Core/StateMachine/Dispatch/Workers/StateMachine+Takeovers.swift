@@ -12,6 +12,7 @@ extension StateMachine {
     executions[slot].launch?.isOrphan = isOrphan
     // The error came from a worker that is no longer trying.
     executions[slot].stopFailure = nil
+    countFreedSlots(of: executions[slot].session)
     let id = executions[slot].id
     if isOrphan { sessions.orphans.insert(id) } else { sessions.orphans.remove(id) }
     putLive(slot, &output)

@@ -63,6 +63,7 @@ extension StateMachine {
       let lease = sessions[index].leases.firstIndex(of: execution.id)
     {
       sessions[index].leases.remove(at: lease)
+      if sessions[index].freedSlots > 0 { countFreedSlots(of: execution.session) }
     }
     sessions.suspects.remove(execution)
     if !sessions.orphans.isEmpty { sessions.orphans.remove(execution.id) }
