@@ -319,6 +319,39 @@ import Units
     #expect(host(name).drained)
   }
 
+  @Test(arguments: [false, true], [false, true])
+  mutating func workNeedsTheOnlyWorkerThatReachesItsHost(hasOther: Bool, isFleet: Bool) throws {
+    if hasOther { server("other") }
+    try run(on: "role = web") { if isFleet { $0.target = Target(mode: .all, wave: 1) } }
+    if isFleet { _ = try node.startPart() }
+    let runs = node.machine.waitingRuns(needing: "gate", at: node.clock, for: nil)
+    #expect(runs.map(\.job) == (hasOther ? [] : ["a"]))
+  }
+
+  @Test(arguments: [false, true])
+  mutating func drainOfTheOnlyWorkerLetsAFlowFinish(isBetweenSteps: Bool) throws {
+    node.stepJob("f", ["stop", "start:stop"]) { $0.placement = Placement(required: "host = web1") }
+    _ = try node.newExecution("f")
+    let first = try node.startPart()
+    if isBetweenSteps { node.complete(first) }
+    try node.settleFlows()
+    node.send(.drainHost, DrainHostRequest(host: "gate"))
+    if !isBetweenSteps { node.complete(first) }
+    #expect(!host("gate").drained)
+    node.complete(try node.startPart())
+    try run()
+    #expect(try places().isEmpty)
+    node.tick(after: .seconds(20))
+    #expect(host("gate").drained)
+  }
+
+  @Test(arguments: ["web1", "gate"])
+  mutating func bootJobWarnsAboutAHostWithoutAWorker(name: String) throws {
+    try run(on: "host = \(name)") { $0.atBoot = true }
+    let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
+    #expect(job?.warnings.joined().contains("without a worker boots") == (name == "web1"))
+  }
+
   @Test(arguments: ["", "role = web"])
   mutating func hostFilterFindsOnlyTheJobsThatSelectTheHost(selector: String) throws {
     try run(on: selector)

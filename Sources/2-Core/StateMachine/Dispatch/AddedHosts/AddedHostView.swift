@@ -48,6 +48,15 @@ extension Rendering {
     }
   }
 
+  static func bootWarning(ofJob job: Int32, in machine: StateMachine) -> String? {
+    let version = machine.jobs[job: job].current
+    guard machine.jobs[version: version].runsAtBoot else { return nil }
+    let kind = machine.jobs.kindName(version, machine.jobs[version: version].queue, nil)
+    return machine.addedHosts(selectedBy: kind).first.map {
+      "the job will not run when a host without a worker boots, such as '\($0.name)'"
+    }
+  }
+
   static func words(forAddedHost gap: Requirements.Gap) -> String {
     switch gap {
     case .user(let user): "does not run commands as user '\(user)': see its options user and become"

@@ -76,7 +76,7 @@ extension StateMachine {
     }
     if kind.isHostTest { copy.queues = [] }
     let own = kind.isHostTest ? .open : hosts.maintenance.availability(of: host.name)
-    copy.availability = session.availability == .open ? own : .closed
+    if own.rawValue > copy.availability.rawValue { copy.availability = own }
     return copy
   }
 

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Which work may start on a host.
+/// Which work may start on a host, from the most to the least.
 enum HostAvailability: UInt8, Sendable {
   case open
   /// Only the parts of runs with `RunShare.outlastsDrain` may start.

@@ -20,9 +20,11 @@ extension StateMachine {
         guard !step.isKept, step.execution != .none else { return false }
         let known = [step.ranOn, flow.source.options.targetHost]
         if known.contains(where: { $0.utf8.elementsEqual(host.utf8) }) { return true }
-        // A step that runs another job does not record its host.
-        return step.isOver && step.ranOn.isEmpty
-          && demands(of: step, in: id).contains { depends($0, on: own) }
+        // A step that runs another job does not record its host, and no step records its route.
+        return step.isOver && (step.ranOn.isEmpty || hosts.added[step.ranOn] != nil)
+          && demands(of: step, in: id).contains {
+            step.ranOn.isEmpty ? depends($0, on: own) : isOnlyRoute(own, for: $0)
+          }
       }
       if hasBegun { begun.append(id) }
     }
@@ -31,7 +33,7 @@ extension StateMachine {
         return false
       }
       return flow.members.contains { step in
-        !step.isOver && demands(of: step, in: id).contains { isServed($0, by: own) }
+        !step.isOver && demands(of: step, in: id).contains { losesHost($0, without: own) }
       }
     }
   }
@@ -82,8 +84,14 @@ extension StateMachine {
       guard let flow = flows[live.id], flow.source.kind != .children else {
         return depends(HostDemand(kind: Admission.kind(of: slot, in: self), hosts: 1), on: own)
       }
+      func isCutOff(_ name: String) -> Bool {
+        guard hosts.added[name] != nil, name != host else { return name == host }
+        return demands(of: live.version, in: live.queue, .on(host: name)).contains {
+          isOnlyRoute(own, for: $0)
+        }
+      }
       return hasBegunFlow(live.id)
-        ? flow.members.contains { $0.kind == .hosts && $0.status == .planned && $0.name == host }
+        ? flow.members.contains { $0.kind == .hosts && $0.status == .planned && isCutOff($0.name) }
         : demands(of: live.version, in: live.queue, live.placement).contains {
           depends($0, on: own)
         }

@@ -71,12 +71,31 @@ extension StateMachine {
     workers.contains { mayRun(demand.kind, on: $0) }
   }
 
-  /// Whether `own`, the workers of one host, can do the work, and too few other hosts are in service.
+  /// Whether the work can run on an added host that no worker in service reaches, apart from `own`.
+  func isOnlyRoute(_ own: [SessionState], for demand: HostDemand) -> Bool {
+    addedHosts(for: demand.kind).contains { host in
+      func reaches(_ worker: SessionState) -> Bool {
+        serves(worker, host) && worker.runs(demand.kind, from: queues[demand.kind.queue].name)
+      }
+      return own.contains(where: reaches) && mayRun(demand.kind, on: host.identity)
+        && !sessions.sessions.contains { other in
+          other.takesWork && !own.contains { $0.id == other.id } && reaches(other)
+        }
+    }
+  }
+
+  /// Whether the work has fewer hosts to run on without `own`, the workers of one host.
+  func losesHost(_ demand: HostDemand, without own: [SessionState]) -> Bool {
+    isServed(demand, by: own) || isOnlyRoute(own, for: demand)
+  }
+
+  /// Whether too few hosts remain in service for the work without `own`.
   func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
-    guard isServed(demand, by: own) else { return false }
+    guard losesHost(demand, without: own) else { return false }
     var names: Set = [Bytes(own[0].hostLabel.utf8)]
+    let ids = own.map(\.id)
     return !workers(for: demand.kind).contains {
-      $0.takesWork && mayRun(demand.kind, on: $0)
+      $0.takesWork && !ids.contains($0.id) && mayRun(demand.kind, on: $0)
         && names.insert(Bytes($0.hostLabel.utf8)).inserted && names.count > demand.hosts
     }
   }
@@ -90,7 +109,7 @@ extension StateMachine {
       }
     }
     return hosts.maintenance.all.filter { one in
-      stranded.contains { isServed($0, by: workers(onHost: one.host)) }
+      stranded.contains { losesHost($0, without: workers(onHost: one.host)) }
     }.min { $0.end < $1.end }
   }
 }

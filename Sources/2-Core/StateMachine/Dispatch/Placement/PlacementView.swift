@@ -122,9 +122,10 @@ extension Rendering {
 
   /// Lists a few host names, which helps users to spot a typo or a missing domain.
   private static func hosts(in machine: StateMachine) -> String {
+    let added = machine.hosts.added.all.lazy.filter { $0.status.awaySince == nil }
     let names = Set(
       machine.sessions.sessions.prefix(16).filter { $0.silentSince == nil }.map(\.hostLabel)
-    ).sorted()
+    ).union(added.prefix(6).map(\.name)).sorted()
     let join = "; to add a host, run 'clusterctl worker join-command'"
     guard !names.isEmpty else { return join }
     let isCut = names.count > 5 || machine.sessions.sessions.count > 16
