@@ -45,6 +45,14 @@ import YAML
     #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f")) == expected)
   }
 
+  @Test func unusableNamesDoNotStopTheImport() throws {
+    let longest = String(repeating: "g", count: 57)
+    let text =
+      #"{"_meta":{"hostvars":{}},"\#(longest)":{"hosts":["h","_x"]},"\#(longest)g":{"hosts":["h"]}}"#
+    let inventory = try AnsibleInventory(Bytes(text.utf8), file: "f")
+    #expect(lines(inventory) == ["h group.\(longest)"] && inventory.warnings.count == 2)
+  }
+
   @Test func hostWithoutVariablesIsFoundInCircularGroups() throws {
     let text =
       #"{"_meta":{"hostvars":{}},"a":{"hosts":["h"],"children":["b"]},"b":{"children":["a"]}}"#

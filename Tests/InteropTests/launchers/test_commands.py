@@ -199,6 +199,10 @@ class SSH(Commands, unittest.TestCase):
         attempt.run().expect()
         attempt.stop().expect()
 
+    def test_host_key_can_be_a_line_from_keyscan(self):
+        keys = servers.call("ssh-keyscan", "-t", "ed25519", "-p", str(plain.port), "127.0.0.1")
+        ssh("true", host_key=keys.splitlines()[-1]).run().expect()
+
     def test_error_names_the_host_and_the_cause_and_leaves_nothing_to_stop(self):
         closed, other = free_port(), servers.new_key("other")
         jump = {"jump": f"app@127.0.0.1:{pam.port}", "jump_host_key": pam.host_key}
@@ -211,6 +215,8 @@ class SSH(Commands, unittest.TestCase):
             (jump | {"jump_host_key": other}, "key of the jump host app@.*jump_host_key"),
             (jump | {"host_key": other}, "key of 127.0.0.1 is unknown"),
             (jump | {"port": closed}, "through the jump host .*Connection refused"),
+            ({"key": other}, "log in to 127.0.0.1: the secret must be a private key"),
+            ({"host_key": f"@revoked * {plain.host_key}"}, "invalid value"),
             ({"become": "-s"}, "invalid value"),
             ({"become": "app;id"}, "invalid value"),
             ({"jump": "-V"}, "invalid value"),

@@ -64,7 +64,8 @@ actor RunPrinter {
   }
 
   private static func announcement(of state: Execution) -> String {
-    "execution \(state.id) on \(state.worker), attempt \(state.attempt)"
+    let host = ["", state.worker].contains(state.workerHost) ? "" : ", host \(state.workerHost)"
+    return "execution \(state.id) on \(state.worker), attempt \(state.attempt)\(host)"
   }
 
   /// Prints the progress until the task is cancelled. Errors are left to the follower of the log.

@@ -7,6 +7,7 @@ struct AnsibleInventory {
   private struct Unusable: Error { var reason: String }
 
   static let groupPrefix = "group."
+  private static let maxLabelKeyBytes = 63
   static let options = ["host", "port", "user", "become", "jump"]
 
   private(set) var hosts: [(name: String, labels: [Label], options: [Label])] = []
@@ -38,6 +39,11 @@ struct AnsibleInventory {
       var (open, found) = (direct[name] ?? [], Set<String>())
       while let group = open.popLast() {
         if found.insert(group).inserted { open += parents[group] ?? [] }
+      }
+      for group in found where (Self.groupPrefix + group).utf8.count > Self.maxLabelKeyBytes {
+        found.remove(group)
+        notes["group '\(group)' is not imported, because its name is too long", default: []].append(
+          name)
       }
       let keys = found.subtracting(["all", "ungrouped"]).sorted().map { Self.groupPrefix + $0 }
       do {
@@ -85,6 +91,9 @@ struct AnsibleInventory {
       value("ssh_host", "host"), value("ssh_port", "port"), value("ssh_user", "user"), become, jump,
     ]
     let options = zip(Self.options, values).compactMap { key, value in value.map { Label(key, $0) }
+    }
+    guard host.first?.isLetter == true || host.first?.isNumber == true else {
+      throw Unusable(reason: "its name does not start with a letter or a digit")
     }
     for option in [Label("name", host)] + options {
       let marks = ["user": "@", "become": "@", "jump": "@:[]", "host": ":"][option.key] ?? ""
