@@ -109,7 +109,13 @@ class Launchers(HostTest):
         known = cluster().sessions(HOST)
         machine.reboot()
         cluster().wait_for_new_session(HOST, known)
-        self.assertRegex(cluster().ctl("host list"), rf"(?i){HOST}\s+drained")
+        # Until the worker has checked its launchers, the jobs would wait even without the drain.
+        (session,) = cluster().sessions(HOST) - known
+        wait_until(
+            "the worker offers podman",
+            lambda: "launcher:podman" in cluster().ctl(f"worker get {session} -o json"),
+        )
+        self.assertRegex(cluster().ctl("host list"), rf"{HOST} +online, DRAINED")
         for found in map(get, executions):
             self.assertNotIn("attempts", found)
             self.assertIn("maintenance", found["waiting"]["detail"])
