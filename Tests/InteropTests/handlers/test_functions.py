@@ -32,6 +32,26 @@ class ContextTests(Case):
             """
         self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
 
+    def test_node_keeps_large_integers_on_request_and_otherwise_warns(self):
+        large = 2**60 + 1
+        payload = [large, -large, 2**53 - 1, 0.1234567890123456, f'"{large}', {"startsWith": 1}]
+        function = "(c) => (c.emit('a.b', c.payload), [typeof c.payload[2], c.payload, c.config.a])"
+
+        def attempt(file, source, payload=payload, a=large):
+            flags = "--payload", json.dumps(payload)
+            return self.attempt(f"{file}#go", {file: source}, *flags, config={"a": a})
+
+        for end in [
+            attempt("a.ts", f"export const exactIntegers = true, go = {function}"),
+            attempt("a.cjs", f"module.exports = {{ go: {function}, exactIntegers: true }}"),
+        ]:
+            self.assertEqual(end["result"], ["number", payload, large])
+            self.assertEqual(end["events"][0]["payload"], payload)
+            self.assertNotIn("2^53", end["log"])
+        for values, warns in (payload, True), (payload[2:], False):
+            end = attempt("a.mjs", "export const go = (c) => typeof c.payload[0]", values, 1)
+            self.assertEqual((end["result"], "2^53" in end["log"]), ("number", warns))
+
     def test_python(self):
         source = """
             async def go(c):

@@ -5,6 +5,25 @@ import { format } from "node:util";
 
 const { env } = process;
 const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+// Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
+const MARK = `bigint${Math.random()}:`;
+
+/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
+export const integers = { areExact: false, wereRounded: false };
+
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+function fromJSON(content) {
+  const text = String(content);
+  const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
+  const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
+  if (marked !== text && integers.areExact) {
+    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  }
+  integers.wereRounded ||= marked !== text;
+  return JSON.parse(text);
+}
 
 /** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
@@ -27,7 +46,8 @@ export function report(line) {
 /** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
 export function toJSON(value, what) {
   const paths = new Map();
-  return JSON.stringify(value, function (key, item) {
+  const text = JSON.stringify(value, function (key, item) {
+    if (integers.areExact && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
@@ -35,6 +55,7 @@ export function toJSON(value, what) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
+  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
 }
 
 function unfitKind(item) {
@@ -51,7 +72,7 @@ function unfitKind(item) {
 function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
-  const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
+  const payload = bytes.length > 0 ? fromJSON(bytes) : {};
   // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
     env.CARILLON_EVENT &&
@@ -66,7 +87,7 @@ function readInput() {
 }
 
 function readFlow() {
-  const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
+  const items = env.CARILLON_CHILDREN ? fromJSON(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
   const children = items.map(({ result_base64: base64, item_number, exit_code, ...child }) => ({
     ...child,
     itemNumber: item_number ?? 0,
@@ -82,7 +103,7 @@ function readFlow() {
     workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
-    item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    item: env.CARILLON_ITEM_JSON && fromJSON(env.CARILLON_ITEM_JSON),
     outcome: env.CARILLON_OUTCOME ?? null,
     children,
     results,
@@ -119,6 +140,7 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
+  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -131,7 +153,7 @@ export function makeContext(signal, isCurrent) {
     event: undefined,
     ...readInput(),
     ...readFlow(),
-    config: config ? JSON.parse(config) : {},
+    config: config ? fromJSON(config) : {},
     execution: env.CARILLON_EXECUTION,
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
@@ -162,7 +184,7 @@ export function makeContext(signal, isCurrent) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      send({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && fromJSON(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => send({ final: true }),
