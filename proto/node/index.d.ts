@@ -115,7 +115,7 @@ export interface ServiceOptions extends ConnectionOptions {
 }
 
 declare class Service<Input> {
-  /** Wraps every handler. The hook must return the result of `next()`. */
+  /** Wraps every handler. A value that the hook returns replaces the result. It cannot suppress an error. */
   around(hook: (input: Input, next: () => Promise<unknown>) => unknown): this;
   /** Works until it is stopped. Throws if the cluster refuses it, but waits through outages. */
   run(): Promise<void>;

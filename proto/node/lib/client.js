@@ -63,7 +63,8 @@ class Client {
     metadata["idempotency-key"] = hasOwnKey ? checkedKey(idempotencyKey) : randomUUID();
     if (ttl !== undefined) metadata["idempotency-ttl"] = `${Math.ceil(toSeconds(ttl, "idempotencyTTL"))}s`;
     // The cluster compares the bytes of requests that have the same key.
-    const write = this.#caller.call(method, request, { timeout, metadata, signal, isSorted: hasOwnKey });
+    const keyOptions = { isSorted: hasOwnKey, mayOmitKey: !hasOwnKey };
+    const write = this.#caller.call(method, request, { timeout, metadata, signal, ...keyOptions });
     this.#writes.add(write);
     const response = await write.finally(() => this.#writes.delete(write));
     /** @type {{ warnings?: string[] }} */ (response).warnings?.forEach(this.#caller.warn);
@@ -165,8 +166,11 @@ class Client {
   /** @type {types.Client["ensureJob"]} */
   async ensureJob(name, options = {}) {
     const { fields, call } = split(options);
-    const created = await this.call("CreateJob", { job: jobOf(name, fields) }, call).catch(ignore("ALREADY_EXISTS"));
-    return created ?? this.call("GetJob", { job: name }, call);
+    const wanted = merged(jobOf(name, fields), undefined);
+    const created = await this.call("CreateJob", { job: wanted }, call).catch(ignore("ALREADY_EXISTS"));
+    const job = created ?? (await this.call("GetJob", { job: name }, call));
+    takeRecord(job);
+    return job;
   }
 
   /** @type {types.Client["applyConsumer"]} */

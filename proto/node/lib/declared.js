@@ -70,7 +70,7 @@ function merged(wanted, found) {
     job[name] = key === undefined ? value : { ...job[name], [key]: value };
   }
   const paths = [...declared.keys()].filter((path) => !NOT_KEPT.includes(path));
-  const record = paths.map(encodeURIComponent).sort().join();
+  const record = paths.map(encodeURIComponent).sort().join() || "name";
   record.match(/.{1,256}/g)?.forEach((part, index) => (job.labels[labelName(index)] = part));
   return job;
 }

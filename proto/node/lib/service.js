@@ -84,17 +84,30 @@ class Service extends EventEmitter {
   }
 
   /**
-   * Calls a handler inside the hooks.
+   * Calls a handler inside the hooks. A hook can replace the result or the error, but cannot drop either.
    * @protected
    * @param {string} name
    * @param {Input} input
+   * @param {AbortSignal} [discarded] Aborted if the result no longer counts. The hooks then see an error.
    * @returns {Promise<unknown>}
    */
-  async invoke(name, input, depth = 0) {
-    if (depth < this.#hooks.length) return this.#hooks[depth](input, () => this.invoke(name, input, depth + 1));
+  async invoke(name, input, discarded, depth = 0) {
+    if (depth < this.#hooks.length) {
+      /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
+      let call;
+      const replacement = await this.#hooks[depth](input, () => {
+        call = this.invoke(name, input, discarded, depth + 1);
+        call.catch(() => {}); // A rejection that the hook does not await must not end the process.
+        return call;
+      });
+      const result = await call;
+      return replacement === undefined ? result : replacement;
+    }
     const handler = this.#handlers.get(name);
     if (!handler) throw new Error(`this worker has no handler '${name}'`);
-    return handler(input);
+    const result = await handler(input);
+    discarded?.throwIfAborted();
+    return result;
   }
 
   /**

@@ -18,6 +18,8 @@ export interface RetryOptions {
   metadata?: Record<string, string>;
   signal?: AbortSignal;
   isSorted?: boolean;
+  /** Whether a write may go without its idempotency key if the cluster's table of keys is full. */
+  mayOmitKey?: boolean;
   isRaw?: boolean;
 }
 

@@ -37,6 +37,23 @@ test("a retry keeps its key, and waits as long as the cluster or a proxy asks", 
   assert.deepEqual([calls[2].key, calls[2].ttl], [calls[0].key, "90s"]);
 });
 
+test("a full table of keys stops only the writes that need their key", async (t) => {
+  const value = encode("ErrorInfo", { reason: "IDEMPOTENCY_WINDOW_FULL" });
+  const details = [{ typeUrl: "type.googleapis.com/google.rpc.ErrorInfo", value }];
+  const full = { "grpc-status": 8, "grpc-status-details-bin": encode("Status", { details }).toString("base64") };
+  const outage = { "grpc-status": 14 };
+  for (const [rejections, options, end, keys] of [
+    [[full], {}, "e", [true, false]],
+    [[full], { idempotencyKey: 1 }, "RESOURCE_EXHAUSTED", [true]],
+    [[outage, full], {}, "RESOURCE_EXHAUSTED", [true, true]],
+    [[full, outage], {}, "UNAVAILABLE", [true, false]],
+  ]) {
+    const { client, calls } = await connect(t, rejections);
+    assert.equal(await client.enqueue("job", 1, options).catch((error) => error.code), end);
+    assert.deepEqual(calls.map(({ key }) => Boolean(key)), keys);
+  }
+});
+
 test("a delay beyond the call's timeout is left to the caller", async (t) => {
   const { client } = await connect(t, [overloaded(60)]);
   await assert.rejects(client.enqueue("job"), { code: "RESOURCE_EXHAUSTED", retryAfter: 60 });

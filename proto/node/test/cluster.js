@@ -83,6 +83,34 @@ test("a long log keeps its beginning and its end, unless overflow fails the atte
   await assert.rejects(run("chatty"), /output limit/);
 });
 
+test("a hook loses neither the handler's result nor its error", async (t) => {
+  const hooks = {
+    awaits: async (next) => void (await next()),
+    catches: (next) => next().catch(() => {}),
+    forgets: (next) => void next(),
+    retries: (next) => next().catch(next),
+  };
+  const hooked = async ({ payload }) => (payload.failures-- > 0 ? assert.fail("declined") : 7);
+  (await work(t, { hooked })).around(({ payload }, next) => hooks[payload.hook](next));
+  for (const hook of Object.keys(hooks)) {
+    assert.equal(await run("hooked", { hook, failures: hook === "retries" ? 1 : 0 }), 7);
+    await assert.rejects(run("hooked", { hook, failures: 2 }), /declined/);
+  }
+});
+
+test("a hook sees an error if the handler's result is discarded", async (t) => {
+  const late = ({ execution, signal }) => Promise.all([once(signal, "abort"), client.cancel(execution)]);
+  const worker = await work(t, { late });
+  const end = new Promise((resolve) => worker.around((_, next) => next().then(resolve, resolve)));
+  await client.enqueue("late");
+  assert.equal((await end).name, "AbortError");
+});
+
+test("applyJob removes an option that ensureJob has set", async () => {
+  assert.deepEqual({ ...(await client.ensureJob("ensured", { schedule: "@yearly" })).labels }, {});
+  assert.equal((await client.applyJob("ensured")).schedule, "");
+});
+
 test("a step gets the results that it needs, inside the worker's hooks", async (t) => {
   let seen;
   const worker = await work(t, { first: () => 20, second: (context) => void (seen = context) });

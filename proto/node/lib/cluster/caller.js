@@ -30,11 +30,12 @@ class Caller extends Nodes {
    * @param {RetryOptions} options
    * @returns {Promise<Methods[M][1]>}
    */
-  async call(method, request, { timeout = Infinity, poll = 0, metadata, signal, isSorted, isRaw } = {}) {
+  async call(method, request, { timeout = Infinity, poll = 0, metadata, signal, isSorted, isRaw, mayOmitKey } = {}) {
     const body = encode(methods[method].request, request, isSorted);
     const start = now();
     const left = () => start + timeout - now();
     let [patience, address] = [FIRST_PATIENCE + poll, ""];
+    let hasOmittedKey = false;
     const tryOnce = () => {
       if (left() <= 0) throw new CarillonError("DEADLINE_EXCEEDED", `${method} timed out after ${timeout} s`);
       address = this.members.preferred;
@@ -50,6 +51,17 @@ class Caller extends Nodes {
       if (error.isOutage) {
         this.members.avoid(address);
         this.#outageTime = now();
+        // The write may have taken effect, so it can be repeated only with its key.
+        if (hasOmittedKey) throw error;
+        mayOmitKey = false;
+      } else if (error.reason === "IDEMPOTENCY_WINDOW_FULL" && mayOmitKey) {
+        this.warn(
+          "the cluster's table of idempotency keys is full, so writes are not retried in an outage: " +
+            "pass idempotencyTTL with your own keys, or raise the setting idempotency_keys",
+        );
+        metadata = metadata?.traceparent ? { traceparent: metadata.traceparent } : {};
+        [hasOmittedKey, mayOmitKey, patience] = [true, false, timeout];
+        continue;
       } else if (error.retryAfter === undefined) throw error;
       if (error.code === "DEADLINE_EXCEEDED") patience = Math.min(patience * 2, 60 + poll);
       // Clients that were rejected together must not return together.

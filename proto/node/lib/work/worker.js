@@ -63,7 +63,7 @@ class Worker extends Service {
     const context = { ...inputs, host, signal, ...makeContext(secrets, output, outcome) };
     if (!take(claim)) return undefined;
     try {
-      const invoke = () => this.invoke(lease.handler, context);
+      const invoke = () => this.invoke(lease.handler, context, signal);
       return outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
     } catch (error) {
       const { message, details } = describe(error);
