@@ -23,7 +23,9 @@ from nodes import eventually, free_port
 
 import carillon
 from carillon import api
+from carillon._work.attempt import Attempt
 from carillon.django import current_context, job, manage_connections
+from carillon.django._handler import run
 from carillon.django._results import error_of, new_id
 from carillon.django._tasks import cluster_priority
 
@@ -55,6 +57,13 @@ def flaky(context, failures):
     if context.attempt <= failures:
         raise KeyError(context.attempt)
     return context.task_result.id, current_context().job
+
+
+@job(retries=0)
+@task
+@transaction.atomic
+def decorated(recurses=False):
+    return recurses and decorated.call(1, 2)
 
 
 @task
@@ -208,10 +217,36 @@ class Backend(Case):
             self.assertRaises(TypeError, echo.enqueue, *arguments)
 
     def test_arguments_of_a_newer_version_wait_for_another_worker(self):
-        id = self.client.enqueue("unit.echo", {"args": [1, 2]}, labels={"django-task": new_id()})
-        self.addCleanup(self.client.cancel, id)
-        eventually("a delay", lambda: self.client.execution(id).state == api.Execution.DELAYED)
-        self.assertEqual(self.client.execution(id).attempts[0].outcome, api.Attempt.SNOOZED)
+        for name in "unit.echo", "unit.test_backend.decorated":
+            id = self.client.enqueue(name, {"args": [1, 2]}, labels={"django-task": new_id()})
+            eventually(
+                "a delay", lambda id=id: self.client.execution(id).state == api.Execution.DELAYED
+            )
+            self.assertEqual(self.client.execution(id).attempts[0].outcome, api.Attempt.SNOOZED)
+            self.client.cancel(id)
+
+    def test_a_mistake_behind_a_decorator_does_not_wait_for_another_worker(self):
+        for result in decorated.enqueue(misspelled=1), decorated.enqueue(recurses=True):
+            self.assertEqual((self.finished(result).status, result.attempts), ("FAILED", 1))
+
+    def test_the_wait_for_another_worker_is_limited(self):
+        for fields, last in ({"labels": {"django-task": new_id()}}, 360), ({"schedule": "s"}, 30):
+            for number, request in (last, "snooze"), (last + 1, "final"):
+                lease = api.Lease(payload=b'{"args": [1, 2]}', attempt=number, **fields)
+                context = carillon.Context(Attempt(lease, "", 0), {}, [], "")
+                self.assertRaises(TypeError, run, echo, context)
+                self.assertEqual(list(context._retry), [request])
+
+    def test_a_task_that_stays_unsent_causes_one_error(self):
+        with override_settings(TASKS=tasks_setting(NAME="new", ENDPOINTS=shared().addresses)):
+            self.enterContext(backend.outbox.client)
+            with self.assertNoLogs("django.tasks", "ERROR"):
+                echo.enqueue()
+            backend.outbox.rows.update(id="01" + "0" * 38)  # An ID begins with its time.
+            with self.assertLogs("django.tasks", "ERROR") as logs:
+                self.relay()
+                self.relay()
+        self.assertEqual(["job new.echo" in line for line in logs.output], [True])
 
     def test_neither_a_payload_nor_an_error_chooses_code(self):
         for payload in (

@@ -7,7 +7,6 @@ import contextlib
 import inspect
 import os
 import socket
-import time
 import traceback
 from collections.abc import Awaitable, Callable
 from functools import partial
@@ -22,10 +21,12 @@ from django.utils.json import normalize_json
 from .._context import Context
 from .._values import encode, sendable
 from . import _results as results
-from ._tasks import check_arguments, running
+from ._tasks import check_arguments, is_argument_error, running
 
 #: How long a task waits for a worker that accepts its arguments, and how often it is offered again.
 _DEPLOY_SECONDS, _SNOOZE_SECONDS = 3600, 10
+#: A scheduled run waits less, because its schedule skips other runs meanwhile.
+_SCHEDULED_DEPLOY_SECONDS = 300
 #: Together, these fit into an attempt's error.
 _MAX_SUMMARY_BYTES, _MAX_TRACEBACK_BYTES = 500, 3400
 
@@ -45,6 +46,8 @@ def run(task: Task[..., Any], context: Context) -> Any:
     try:
         value = _call(result, context)
     except BaseException as error:
+        if is_argument_error(task, error):
+            _wait_for_deploy(context)
         text, is_whole = _describe(error, context)
         result.errors.append(results.error_of(text))
         if context.is_last_attempt or "final" in context._retry:
@@ -64,10 +67,7 @@ def _start(task: Task[..., Any], context: Context) -> TaskResult[..., Any]:
         result = results.new_result(task, id or context.execution, context.payload, context.labels)
         check_arguments(task, result.args, result.kwargs)
     except TypeError:
-        # The sender has checked the arguments, so it runs another version of the task than this worker.
-        if id and time.time() < context.due.timestamp() + _DEPLOY_SECONDS:
-            context.snooze(_SNOOZE_SECONDS)
-        else:
+        if not _wait_for_deploy(context):
             context.no_retry()
         raise
     now = timezone.now()
@@ -82,6 +82,18 @@ def _start(task: Task[..., Any], context: Context) -> TaskResult[..., Any]:
         worker_ids=[""] * (context.attempt - 1) + [worker_name()],
     )
     return result
+
+
+def _wait_for_deploy(context: Context) -> bool:
+    """Hands back a task whose arguments another version of the code has accepted, for a limited time."""
+    if results.ID_LABEL in context.labels:
+        seconds = 0 if results.UNCHECKED_LABEL in context.labels else _DEPLOY_SECONDS
+    else:
+        seconds = _SCHEDULED_DEPLOY_SECONDS if context._attempt.lease.schedule else 0
+    # Attempts measure the wait, so that time in a backlog does not count.
+    if waits := context.attempt * _SNOOZE_SECONDS <= seconds:
+        context.snooze(_SNOOZE_SECONDS)
+    return waits
 
 
 def _call(result: TaskResult[..., Any], context: Context) -> Any:

@@ -7,6 +7,7 @@ process dies or cannot reach the cluster, a worker does the same later.
 from __future__ import annotations
 
 import functools
+import logging
 import threading
 import time
 from collections.abc import Mapping
@@ -22,7 +23,7 @@ from .._client import Client
 from .._errors import AlreadyExists, Error, InvalidArgument
 from .._nodes import logger
 from ._connections import close_connections
-from ._results import ID_LABEL, time_of_id
+from ._results import ID_LABEL, local, time_of_id
 
 if TYPE_CHECKING:
     from django.db.models import QuerySet
@@ -35,6 +36,11 @@ _PAUSE_SECONDS = 5
 _MAX_BACKOFF_SECONDS = 60
 _MAX_CLOCK_ERROR = timedelta(days=1)
 _ALL_JOBS = ""
+_OVERDUE = timedelta(minutes=10)
+_ALERT_SECONDS = 3600
+_MISSING_JOB = (
+    "; run manage.py carillon_apply, and if that does not create the job, add its module to IMPORTS"
+)
 
 
 class Outbox:
@@ -47,6 +53,8 @@ class Outbox:
         self._claim_time = 2 * self._timeout + timedelta(seconds=1)
         #: Until when a job's tasks are not sent, so that not every request waits for the timeout.
         self._pauses: dict[str, float] = {}
+        #: Until when no further alert about a job is logged.
+        self._alerted: dict[str, float] = {}
 
     @functools.cached_property
     def client(self) -> Client:
@@ -142,8 +150,18 @@ class Outbox:
             logger.error("the cluster rejected task %s of job %s: %s", row.id, row.job, error)
             next_try = None
         else:
-            hint = "; run manage.py carillon_apply" if error.reason == "NOT_FOUND" else ""
+            hint = _MISSING_JOB if error.reason == "NOT_FOUND" else ""
             self.client._nodes.warn(f"tasks of job {row.job} wait in the database: {error}{hint}")
             backoff = min(2 * (row.tries + 1), _MAX_BACKOFF_SECONDS)
             next_try = timezone.now() + timedelta(seconds=backoff)
         self.rows.filter(id=row.id).update(next_try=next_try, error=str(error))
+        created = local(time_of_id(row.id))
+        if next_try is None or (created and created + _OVERDUE < timezone.now()):
+            self._alert(row.job, error)
+
+    def _alert(self, job: str, error: Error) -> None:
+        """The cluster cannot alert about an unsent task, but Django mails its errors to ADMINS."""
+        if time.monotonic() >= self._alerted.get(job, 0):
+            self._alerted[job] = time.monotonic() + _ALERT_SECONDS
+            text = "cannot send tasks of job %s: %s; list them with manage.py carillon_unsent"
+            logging.getLogger("django.tasks").error(text, job, error)

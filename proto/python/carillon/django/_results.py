@@ -20,10 +20,12 @@ from django.utils.timezone import make_naive
 from .. import api
 from .._messages import with_payload
 from .._values import decode, time_of
-from ._tasks import cluster_priority
+from ._tasks import cluster_priority, fits_inner_function
 
 #: The indexed label that holds the result's ID, which Django needs before the execution exists.
 ID_LABEL = "django-task"
+#: Marks a task whose decorators kept the sender from checking its arguments.
+UNCHECKED_LABEL = "django-unchecked"
 _STATUSES = {
     api.Execution.PENDING: TaskResultStatus.READY,
     api.Execution.DELAYED: TaskResultStatus.READY,
@@ -52,6 +54,8 @@ def request_of(
     """Overrides only what `using` has changed, so that an operator's settings apply otherwise."""
     task, labels = result.task, {ID_LABEL: result.id}
     options: dict[str, Any] = {"job": job, "labels": labels}
+    if not fits_inner_function(task, result.args, result.kwargs):
+        labels[UNCHECKED_LABEL] = "true"
     if task.priority != defined.priority:
         options["priority"] = cluster_priority(task.priority)
         labels["django-priority"] = str(int(task.priority))

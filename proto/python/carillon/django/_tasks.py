@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import inspect
 import math
+import traceback
 from collections.abc import Callable, Mapping, Sequence
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any, TypeVar
@@ -67,3 +68,26 @@ def check_arguments(task: Task[..., Any], args: Sequence[Any], kwargs: Mapping[s
         inspect.signature(task.func, follow_wrapped=False).bind(*context, *args, **kwargs)
     except TypeError as error:
         raise TypeError(f"invalid arguments for task {task.module_path}: {error}") from None
+
+
+def fits_inner_function(
+    task: Task[..., Any], args: Sequence[Any], kwargs: Mapping[str, Any]
+) -> bool:
+    """False means that the arguments are wrong, or that a decorator changes them."""
+    try:
+        inspect.signature(task.func).bind(*[None] * task.takes_context, *args, **kwargs)
+    except TypeError:
+        return False
+    return True
+
+
+def is_argument_error(task: Task[..., Any], error: BaseException) -> bool:
+    """Returns whether the function inside the task's decorators could not be called."""
+    inner = inspect.unwrap(task.func)
+    entered = [frame.f_code for frame, _ in traceback.walk_tb(error.__traceback__)]
+    return (
+        isinstance(error, TypeError)
+        and inspect.isfunction(inner)
+        and inner.__code__ not in entered
+        and str(error).startswith(f"{inner.__qualname__}() ")
+    )
