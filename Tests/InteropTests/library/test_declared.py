@@ -52,6 +52,14 @@ class Declared(Case):
         job = self.client.apply_job("kept", replace=True)
         self.assertEqual((job.concurrency.limit, job.notify.to), (0, []))
 
+    def test_apply_job_names_the_options_that_it_keeps_from_an_earlier_library(self):
+        old = api.Job(name="earlier", handler="earlier", schedule="@yearly")
+        self.client.call(api.JobService.ApplyJobs, api.ApplyJobsRequest(jobs=[old]))
+        with self.assertLogs("carillon") as logs:
+            self.client.apply_job("earlier")
+        self.assertIn("does not set (schedule)", "".join(logs.output))
+        self.assertIn("set-by-code", self.job("earlier").labels)
+
     def test_defaults_do_not_become_settings(self):
         steps = [{"name": "a", "command": "true"}]
         kinds = {}, {"command": "true"}, {"steps": steps}, {"schedule": "@reboot"}, {}

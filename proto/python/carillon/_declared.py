@@ -33,7 +33,7 @@ def merged(wanted: Definition, found: Definition | None) -> Definition:
     for path in (*_NOT_KEPT, *paths, *([] if found is None else _recorded(found))):
         _clear(result, path)
     result.MergeFrom(wanted)
-    record = ",".join(paths)
+    record = ",".join(paths) or "name"  # An empty record must differ from a missing one.
     for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
         result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
     return result
@@ -48,6 +48,10 @@ def merged_schedules(
     if job is not None and "schedule" in _recorded(job):
         others.pop("default", None)  # `apply_job` created it.
     return declared + [one for one in others.values() if _LABEL not in one.labels]
+
+
+def has_record(job: api.Job) -> bool:
+    return _LABEL in job.labels
 
 
 def without_record(definition: Definition) -> Definition:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import contextlib
 import re
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Any
 
 from . import api
 from ._calls import Caller, Steps
-from ._declared import merged, merged_schedules, without_record
+from ._declared import has_record, merged, merged_schedules, without_record
 from ._errors import AlreadyExists, Error, NotFound, Unimplemented
 from ._jobs import Jobs, definition
 from ._messages import build, differences
@@ -42,6 +43,8 @@ def apply_job(
     answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
     for warning in answer.items[0].after.warnings:
         self._nodes.warn(warning)
+    if found and not has_record(found):
+        yield from _warn_of_kept_options(self, wanted, call_timeout)
     return without_record(answer.items[0].after)
 
 
@@ -150,6 +153,18 @@ def _find(self: Caller, name: str, timeout: Seconds | None) -> Steps[api.Job | N
     except NotFound:
         return None
     return job if job.name == name else None  # The name may look like another job's ID.
+
+
+def _warn_of_kept_options(self: Caller, wanted: api.Job, timeout: Seconds | None) -> Steps[None]:
+    """Without a record, an option that has left the code looks like one that an operator has added."""
+    request = api.ApplyJobsRequest(jobs=[merged(wanted, None)], validate_only=True)
+    with contextlib.suppress(Error):  # The job has been applied, so the call must not fail.
+        answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout)
+        if kept := ", ".join(answer.items[0].changed_fields):
+            self._nodes.warn(
+                f"job {wanted.name!r} keeps options that the code does not set ({kept}): "
+                "to remove them, call apply_job once with replace=True"
+            )
 
 
 def _schedules(self: Caller, job: api.Job, timeout: Seconds | None) -> Steps[list[api.Schedule]]:
