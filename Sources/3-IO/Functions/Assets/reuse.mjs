@@ -15,7 +15,14 @@ function reply(number) {
 export function rememberDirectories(paths) {
   const [mounts, current, umask] = [readMounts(), process.cwd(), process.umask()];
   const list = (path) => {
-    const found = fs.readdirSync(path, { withFileTypes: true });
+    let found;
+    try {
+      found = fs.readdirSync(path, { withFileTypes: true });
+    } catch (error) {
+      // A sandbox creates directories that lead to its mounts, and the job's user may not list them.
+      if (error.code === "EACCES" && !paths.includes(path)) return [];
+      throw error;
+    }
     // The files of a mounted directory are not the attempt's.
     const hasMount = mounts.includes(`${fs.realpathSync(path, "latin1").replaceAll(" ", "\\040")}/`);
     const inner = found.flatMap((one) => (one.isDirectory() && !hasMount ? list(`${path}/${one.name}`) : []));
