@@ -1779,6 +1779,25 @@ import { format } from "node:util";
 
 const { env } = process;
 const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+// Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
+const MARK = `bigint${Math.random()}:`;
+
+/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
+export const integers = { areExact: false, wereRounded: false };
+
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+function fromJSON(content) {
+  const text = String(content);
+  const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
+  const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
+  if (marked !== text && integers.areExact) {
+    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  }
+  integers.wereRounded ||= marked !== text;
+  return JSON.parse(text);
+}
 
 /** Writes the whole text, and waits if the pipe is currently full. */
 export function write(descriptor, text) {
@@ -1801,7 +1820,8 @@ export function report(line) {
 /** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
 export function toJSON(value, what) {
   const paths = new Map();
-  return JSON.stringify(value, function (key, item) {
+  const text = JSON.stringify(value, function (key, item) {
+    if (integers.areExact && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
@@ -1809,6 +1829,7 @@ export function toJSON(value, what) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
+  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
 }
 
 function unfitKind(item) {
@@ -1825,7 +1846,7 @@ function unfitKind(item) {
 function readInput() {
   const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
   if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
-  const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
+  const payload = bytes.length > 0 ? fromJSON(bytes) : {};
   // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
     env.CARILLON_EVENT &&
@@ -1840,7 +1861,7 @@ function readInput() {
 }
 
 function readFlow() {
-  const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
+  const items = env.CARILLON_CHILDREN ? fromJSON(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
   const children = items.map(({ result_base64: base64, item_number, exit_code, ...child }) => ({
     ...child,
     itemNumber: item_number ?? 0,
@@ -1856,7 +1877,7 @@ function readFlow() {
     workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,
-    item: env.CARILLON_ITEM_JSON && JSON.parse(env.CARILLON_ITEM_JSON),
+    item: env.CARILLON_ITEM_JSON && fromJSON(env.CARILLON_ITEM_JSON),
     outcome: env.CARILLON_OUTCOME ?? null,
     children,
     results,
@@ -1893,6 +1914,7 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
+  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -1905,7 +1927,7 @@ export function makeContext(signal, isCurrent) {
     event: undefined,
     ...readInput(),
     ...readFlow(),
-    config: config ? JSON.parse(config) : {},
+    config: config ? fromJSON(config) : {},
     execution: env.CARILLON_EXECUTION,
     job: env.CARILLON_JOB,
     attempt: Number(env.CARILLON_ATTEMPT),
@@ -1936,7 +1958,7 @@ export function makeContext(signal, isCurrent) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      send({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && fromJSON(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => send({ final: true }),
@@ -1965,7 +1987,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
-import { makeContext, report, toJSON, write } from "./context.mjs";
+import { integers, makeContext, report, toJSON, write } from "./context.mjs";
 
 const [given, file, name, own, compiled] = process.argv.splice(2);
 const root = fs.realpathSync(given);
@@ -2070,6 +2092,7 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
+  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -2093,6 +2116,10 @@ async function finishWrites() {
 }
 
 async function call(handler, context) {
+  if (integers.wereRounded) {
+    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
+    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
+  }
   let value;
   try {
     // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
@@ -2130,7 +2157,8 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  await call(handler, context);
+  // The first context was made before the file could ask for exact integers.
+  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
@@ -2230,7 +2258,14 @@ function reply(number) {
 export function rememberDirectories(paths) {
   const [mounts, current, umask] = [readMounts(), process.cwd(), process.umask()];
   const list = (path) => {
-    const found = fs.readdirSync(path, { withFileTypes: true });
+    let found;
+    try {
+      found = fs.readdirSync(path, { withFileTypes: true });
+    } catch (error) {
+      // A sandbox creates directories that lead to its mounts, and the job's user may not list them.
+      if (error.code === "EACCES" && !paths.includes(path)) return [];
+      throw error;
+    }
     // The files of a mounted directory are not the attempt's.
     const hasMount = mounts.includes(`${fs.realpathSync(path, "latin1").replaceAll(" ", "\\040")}/`);
     const inner = found.flatMap((one) => (one.isDirectory() && !hasMount ? list(`${path}/${one.name}`) : []));
