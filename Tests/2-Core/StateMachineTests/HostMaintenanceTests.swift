@@ -171,7 +171,7 @@ extension SingleNode {
     inbox.wait(.minutes(299))
     #expect(inbox.received.isEmpty && inbox.node.missed == [])
     let sessions = returns ? [inbox.node.join("a")] : []
-    inbox.wait(.seconds(61))
+    inbox.node.tick(after: .seconds(61))
     inbox.wait(.seconds(5))
     for grant in inbox.node.dispatch(sessions) { inbox.node.complete(grant) }
     inbox.wait(.minutes(10))

@@ -65,7 +65,8 @@ import Units
     }
     func resolved(_ outcomes: some Sequence<CommandOutcome>) -> [CommandOutcome?] {
       outcomes.map {
-        guard case .deferred(let repeated) = $0 else { return nil }
+        // A refusal is not stored, so the repeated call is refused afresh.
+        guard case .deferred(let repeated) = $0 else { return $0.isSuccess ? nil : $0 }
         return repeated.resolve(repeated.reads.map(node.read))
       }
     }

@@ -105,8 +105,8 @@ extension Rendering {
     case .feature(let feature) where session.capabilities.features.isEmpty:
       return
         """
-        does not declare the feature '\(feature.rawValue)', which requires clusterd 0.3.0 or \
-        later
+        does not declare the feature '\(feature.rawValue)': it is still starting, or is not \
+        clusterd 0.3.0 or later
         """
     case .feature(.commands): return "does not accept command jobs"
     case .feature(.launch): return "cannot set environment variables, a working directory or a user"

@@ -10,10 +10,11 @@ extension StateMachine {
 
   /// Returns when neither the job nor the host is silenced any longer, or nil if neither is now.
   func silenceEnd(job: RecordID = .none, host: String = "") -> Instant? {
+    // A maintenance may be ended after the alerts' timers, or in a later entry. It silences until then.
+    let maintenance = hosts.maintenance[host]?.until.map { max($0, time + .microseconds(1)) }
     let end = max(
       noticeState.silences.find(job: job)?.end ?? .epoch,
-      noticeState.silences.find(host: host)?.end ?? .epoch, hosts.maintenance[host]?.until ?? .epoch
-    )
+      noticeState.silences.find(host: host)?.end ?? .epoch, maintenance ?? .epoch)
     return end > time ? end : nil
   }
 
