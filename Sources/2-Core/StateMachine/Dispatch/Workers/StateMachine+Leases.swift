@@ -136,7 +136,7 @@ extension StateMachine {
   }
 
   /// Returns nil if the attempt runs its job's definition unchanged.
-  private func commandJob(of slot: Int32) -> Job? {
+  func commandJob(of slot: Int32) -> Job? {
     let remote = remoteHost(of: slot)
     guard remote != nil || executions[slot].options.flow?.isCommandStep == true else { return nil }
     var job = process(of: slot, version: executions[slot].version)

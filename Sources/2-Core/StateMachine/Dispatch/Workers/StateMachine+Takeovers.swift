@@ -112,7 +112,7 @@ extension StateMachine {
   private func stopOrder(_ slot: Int32, for index: Int) -> StopOrder? {
     let live = executions[slot]
     guard let launch = live.launch else { return nil }
-    var job = process(of: slot, version: live.version)
+    var job = commandJob(of: slot) ?? process(of: slot, version: live.version)
     (job.launcher, job.launcherOptions) = (launch.launcher, launch.options)
     var lease = Lease(
       execution: live.id.text, token: live.token.rawValue, job: jobs[job: live.job].name,
