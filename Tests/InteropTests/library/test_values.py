@@ -73,7 +73,14 @@ class Values(unittest.TestCase):
             self.assertEqual(carillon.convert(json.loads(_json.dumps(value)), cls), value)
         self.assertEqual(carillon.convert({"order": 7, "new": 1}, refund | cancel), cancel(7))
         with self.assertRaisesRegex(ValueError, "fits both Cancel and Ship"):
-            carillon.convert({"order": 7}, cancel | ship)
+            carillon.convert({"order": 7}, make_dataclass("Ping", []) | cancel | ship)
+
+    def test_the_order_of_a_union_decides_between_equal_fits(self):
+        cancel, ship = (make_dataclass(name, [("order", int)]) for name in ("Cancel", "Ship"))
+        broken = make_dataclass("Broken", [("order", "Undefined")])
+        for value in {"order": 7}, {"order": 7, "new": 1}:
+            self.assertEqual(carillon.convert(value, cancel | ship), cancel(7))
+            self.assertEqual(carillon.convert(value, ship | cancel | broken), ship(7))
 
     def test_a_secret_is_never_replaced_with_asterisks(self):
         secret = pydantic.SecretStr
