@@ -47,9 +47,11 @@ def odd_texts(trial: Trial) -> Phases:
     logs = trial.run({"log": text}, {"log": "the next line"})
     throws = trial.run({"throw": text}, retry={"retries": 0})
     yield None
-    expect_in("the error", throws.ends("FAILED")["error"], "one\ufffdtwo\ufffdthree🎉")
+    error = throws.ends("FAILED")["error"]
+    mark = "?" if "one?" in error else "\ufffd"
+    expect_in("the error", error, f"one{mark}two\ufffdthree🎉")
     logs.ends("COMPLETED")
-    for part in "one\ufffdtwo", "three🎉\nthe next line":
+    for part in f"one{mark}two", "three🎉\nthe next line":
         expect_in("the log", logs.log(), part)
 
 

@@ -82,7 +82,7 @@ class Handlers(Case):
             "exited with code 3": lambda c: sys.exit(3),
             "KeyboardInterrupt": lambda c: throw(KeyboardInterrupt()),
             "Unprintable": lambda c: throw(Unprintable()),
-            "a\ufffd\ufffdb": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
+            "a\ufffd?b": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
             "as JSON: Object of type set": lambda c: {1},
             "as JSON: Out of range": lambda c: float("nan"),
             "limit of 1 MiB": lambda c: "x" * (5 << 20),

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import math
-import re
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING, Any, Generic, SupportsFloat, TypeVar, Union
@@ -24,7 +23,6 @@ else:
 
 #: A duration: a number of seconds, or a `timedelta`.
 Seconds = Union[float, timedelta]
-_UNSENDABLE = re.compile(r"[\0\ud800-\udfff]")
 
 
 @dataclass(frozen=True)
@@ -103,7 +101,7 @@ def decode(data: bytes, content_type: str, absent: Any = None) -> Any:
 
 def sendable(text: str, max_bytes: int) -> str:
     """Truncates the text, and replaces NUL and lone surrogates, which the cluster rejects."""
-    return _UNSENDABLE.sub("\ufffd", text).encode()[:max_bytes].decode(errors="ignore")
+    return text.replace("\0", "\ufffd").encode(errors="replace")[:max_bytes].decode(errors="ignore")
 
 
 def seconds(span: Duration | Timestamp) -> float:
