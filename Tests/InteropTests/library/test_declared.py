@@ -60,6 +60,15 @@ class Declared(Case):
         self.assertIn("does not set (schedule)", "".join(logs.output))
         self.assertIn("set-by-code", self.job("earlier").labels)
 
+    def test_a_job_can_have_the_maximum_number_of_labels(self):
+        labels = {f"label-{number}": "x" for number in range(64)}
+        self.client.ensure_job("labelled", labels=labels, schedule="@yearly")
+        for wanted in labels, {"label-0": "x"}, labels:
+            with self.assertLogs("carillon") as logs:
+                job = self.client.apply_job("labelled", labels=wanted)
+            self.assertEqual((dict(job.labels), job.schedule), (wanted, ""))
+            self.assertIn("all its options are replaced", "".join(logs.output))
+
     def test_defaults_do_not_become_settings(self):
         steps = [{"name": "a", "command": "true"}]
         kinds = {}, {"command": "true"}, {"steps": steps}, {"schedule": "@reboot"}, {}

@@ -12,6 +12,7 @@ const { fieldsOf } = require("./protobuf/fields");
 const GROUPS = ["retry", "timeouts", "concurrency", "resources", "logs", "retention", "notify"];
 /** Never copied from the cluster, which itself keeps a job disabled if an operator has disabled it. */
 const NOT_KEPT = ["name", "enabled", "handler", "command", "steps"];
+const MAX_LABELS = 64;
 
 /** @param {number} index */
 const labelName = (index) => (index === 0 ? "set-by-code" : `set-by-code-${index + 1}`);
@@ -72,7 +73,9 @@ function merged(wanted, found) {
   const paths = [...declared.keys()].filter((path) => !NOT_KEPT.includes(path));
   const record = paths.map(encodeURIComponent).sort().join() || "name";
   record.match(/.{1,256}/g)?.forEach((part, index) => (job.labels[labelName(index)] = part));
-  return job;
+  if (Object.keys(job.labels).length <= MAX_LABELS) return job;
+  // Without a record, only replacing the whole job resets the options that have left the code.
+  return found ? merged(wanted, undefined) : wanted;
 }
 
 module.exports = { merged, takeRecord };

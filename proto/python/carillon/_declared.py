@@ -13,10 +13,12 @@ from typing import Any, TypeVar
 from urllib.parse import quote, unquote
 
 from . import api
+from ._nodes import logger
 
 Definition = TypeVar("Definition", api.Job, api.Schedule)
 
 _LABEL = "set-by-code"
+_MAX_LABELS = 64
 _MAX_LABEL_BYTES = 256
 #: The messages whose fields are independent options. Any other message is a single option.
 _GROUPS = {"retry", "timeouts", "concurrency", "resources", "logs", "retention", "notify"}
@@ -36,7 +38,15 @@ def merged(wanted: Definition, found: Definition | None) -> Definition:
     record = ",".join(paths) or "name"  # An empty record must differ from a missing one.
     for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
         result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
-    return result
+    if len(result.labels) <= _MAX_LABELS:
+        return result
+    if found is None:
+        return deepcopy(wanted)
+    logger.warning(
+        "%r has too many labels to record which options the code sets, so all its options are replaced",
+        wanted.name,
+    )
+    return merged(wanted, None)
 
 
 def merged_schedules(
