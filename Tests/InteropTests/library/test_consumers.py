@@ -133,11 +133,10 @@ class Runners(ConsumerCase):
         self.assertRaises(carillon.NotFound, running.result, 30)
 
     def test_an_event_that_comes_again_waits_for_its_running_handler(self):
-        seen, local = [], threading.local()
+        seen = []
 
         def handle(delivery):
-            seen.append((delivery.event.payload, dict(vars(local))))
-            local.used = True
+            seen.append(delivery.event.payload)
             if len(seen) == 1:
                 self.client.reject(delivery)
                 eventually("its return", lambda: checks.called)
@@ -151,7 +150,21 @@ class Runners(ConsumerCase):
         eventually("the first event", lambda: self.state().acknowledged == 1)
         self.client.publish(self.name, 1)
         eventually("the second event", lambda: self.state().acknowledged == 2)
-        self.assertEqual(seen, [(0, {}), (1, {})])
+        self.assertEqual(seen, [0, 1])
+
+    def test_thread_local_state_lasts_until_a_handler_fails(self):
+        seen, local = [], threading.local()
+
+        def handle(delivery):
+            local.uses = getattr(local, "uses", 0) + 1
+            seen.append(local.uses)
+            if len(seen) == 2:
+                raise carillon.Reject("broken", final=True)
+
+        self.fill(0, 1, 2)
+        self.start(handle, 1)
+        eventually("all events", lambda: len(seen) == 3)
+        self.assertEqual(seen, [1, 2, 1])
 
     def test_a_drain_hands_back_the_rest_and_finishes_the_current_event(self):
         self.fill(0, 1)

@@ -5,42 +5,46 @@ import contextlib
 import queue
 import threading
 import unittest
+from dataclasses import replace
 from unittest import mock
 
 import carillon
 from carillon import api, testing
-from carillon._work import thread_locals
 from carillon._work.attempt import Attempt
 from carillon._work.coroutines import Coroutines
+from carillon._work.loop import Loop
 from carillon._work.runner import Runner
 from carillon._work.threads import Threads
 
 
 class ThreadState(unittest.TestCase):
-    def is_reused(self, work, reuses=False):
-        threads, seen = Threads(reuses), queue.SimpleQueue()
+    def is_reused(self, outcome, keeps=False):
+        threads, seen = Threads(keeps), queue.SimpleQueue()
         self.addCleanup(threads.close)
-        threads.start(lambda: seen.put(threading.current_thread()) or work() is not False)
-        # This starts no thread, so the first thread or its successor has to take the work.
-        threads._ready.put(lambda: seen.put(threading.current_thread()))
+        first, second = (Attempt(api.Lease(), "", 0) for _ in range(2))
+        end = first.failure(outcome, "") if outcome else api.WorkRequest(complete={})
+        loop = Loop(None, api.Hello(), lambda _: end, None, threads, 0)
+
+        def report(attempt, end):
+            seen.put(threading.current_thread())
+            if attempt is first:
+                loop._start(second)  # The next lease can arrive this early.
+
+        loop._report = report
+        loop._start(first)
         return seen.get(timeout=30) is seen.get(timeout=30)
 
-    def test_a_thread_is_reused_only_if_it_has_no_state(self):
-        local, made = threading.local(), []
-        for work, by_default, on_request in [
-            (lambda: repr([[]]), True, True),
-            (lambda: setattr(local, "connection", 1), False, True),
-            (lambda: made.append(threading.local()), False, True),
-            (lambda: setattr(threading.current_thread(), "tenant", 1), False, True),
-            (lambda: False, False, False),
-        ]:
-            self.assertEqual(
-                (self.is_reused(work), self.is_reused(work, True)), (by_default, on_request)
-            )
+    def test_a_thread_is_replaced_only_after_a_failure(self):
+        for outcome in None, "SNOOZED", "CANCELLED", "LOST", "FAILED", "TIMEOUT":
+            with self.subTest(outcome):
+                self.assertEqual(self.is_reused(outcome), outcome not in ("FAILED", "TIMEOUT"))
+                self.assertTrue(self.is_reused(outcome, keeps=True))
 
-    def test_an_unknown_interpreter_reuses_no_thread(self):
-        with mock.patch.object(thread_locals, "_working_counter", lambda: None):
-            self.assertFalse(self.is_reused(lambda: None))
+    def test_django_closes_its_old_connections_after_each_attempt(self):
+        db = mock.Mock()
+        with mock.patch.dict("sys.modules", {"django.db": db, "django.conf": mock.Mock()}):
+            self.is_reused(None)
+        self.assertEqual(db.close_old_connections.call_count, 2)
 
 
 class Attempts(unittest.TestCase):
@@ -64,12 +68,27 @@ class Attempts(unittest.TestCase):
         self.attempt = Attempt(api.Lease(**lease), "", 0)
         return runner.perform(self.attempt)
 
-    def test_a_hook_sees_each_kind_of_failure(self):
-        def slow(context):
-            self.attempt.stop = self.attempt.failure("TIMEOUT", "timed out")
+    def stop(self, outcome, error):
+        self.attempt.stop = self.attempt.failure(outcome, error)
 
+    def test_a_hook_may_commit_what_a_cancelled_handler_did(self):
+        self.perform(lambda c: self.stop("CANCELLED", "cancelled"))
+        self.assertEqual(self.seen, [])
+
+    def test_a_hook_sees_that_an_event_was_handed_back(self):
+        runner, abandoned = carillon.ConsumerRunner(), threading.Event()
+        runner.around(self.worker._hooks[0])
+        runner.handler("audit")(lambda _: abandoned.set())
+        delivery = replace(testing.delivery(testing.event("paid", {})), consumer="audit")
+        with self.assertLogs("carillon"):
+            runner._process(delivery, (), self.coroutines, abandoned)
+        self.assertIn("delivered again", self.seen[0])
+
+    def test_a_hook_sees_each_kind_of_failure(self):
         for function, types, words, final in [
-            (slow, (), "timed out", False),
+            (lambda c: self.stop("TIMEOUT", "timed out"), (), "timed out", False),
+            (lambda c: self.stop("INTERRUPTED", "draining"), (), "draining", False),
+            (lambda c: self.stop("LOST", "no lease"), (), "no lease", False),
             (lambda c: 1, (int, dict), "payload is not a valid int", False),
             (lambda c: {1}, (), "cannot be encoded", True),
         ]:

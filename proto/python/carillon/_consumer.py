@@ -67,15 +67,15 @@ class ConsumerRunner(Service[Delivery]):
         max_time: Seconds = MAX_TIME,
         drain_time: Seconds = 30,
         cancel_tasks: bool = False,
-        reuse_threads: bool = False,
+        keep_threads: bool = False,
         **credentials: Unpack[Credentials],
     ) -> None:
         """Creates a runner. `prefetch` and `max_time` have the same meaning as in `Client.consume`.
 
         When the runner is stopped, running handlers get `drain_time` to finish. `cancel_tasks` and
-        `reuse_threads` have the same meaning as in `Worker`.
+        `keep_threads` have the same meaning as in `Worker`.
         """
-        super().__init__(drain_time, reuse_threads, cancel_tasks)
+        super().__init__(drain_time, keep_threads, cancel_tasks)
         self._credentials = credentials
         if has_endpoints(endpoints):
             self._caller = Caller(endpoints, **credentials)
@@ -105,7 +105,7 @@ class ConsumerRunner(Service[Delivery]):
 
         return register
 
-    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
         if not self._handlers:
             raise ValueError('the runner has no handlers: add one with @runner.handler("CONSUMER")')
         if not 1 <= concurrency <= _MAX_CONCURRENCY:
@@ -116,7 +116,7 @@ class ConsumerRunner(Service[Delivery]):
         failures: list[BaseException] = []
         abandoned = threading.Event()
 
-        def handle(delivery: Delivery, call: _Call) -> bool:
+        def handle(delivery: Delivery, call: _Call) -> tuple[bool, Callable[[], None]]:
             try:
                 call.rejection = self._process(
                     delivery, types[delivery.consumer], coroutines, abandoned
@@ -125,10 +125,11 @@ class ConsumerRunner(Service[Delivery]):
                 BaseException
             ) as error:  # The exception's own methods are the handler's code too.
                 call.rejection = Reject(type(error).__name__)
-            call.ended.set()
-            return call.rejection is None
+            return call.rejection is not None, call.ended.set
 
         def read(reader: Reader) -> None:
+            # Consumers share no threads, so each holds at most `concurrency` cached connections.
+            threads = Threads(self._keeps_threads)
             try:
                 for delivery in reader:
                     with self._claim(delivery) as call:
@@ -142,6 +143,8 @@ class ConsumerRunner(Service[Delivery]):
                         return
             except BaseException as error:
                 failures.append(error)
+            finally:
+                threads.close()
 
         readers: dict[Reader, threading.Thread] = {}
         try:
@@ -203,6 +206,10 @@ class ConsumerRunner(Service[Delivery]):
         coroutines: Coroutines,
         abandoned: threading.Event,
     ) -> Reject | None:
+        def finish(_: object) -> None:
+            if abandoned.is_set():
+                raise InterruptedError("the drain time is over, so the event is delivered again")
+
         event = delivery.event
         try:
             try:
@@ -212,7 +219,7 @@ class ConsumerRunner(Service[Delivery]):
                 self._show_to_hooks(error, delivery)
                 raise
             function = self._handlers[delivery.consumer]
-            self._call(function, replace(delivery, event=event), coroutines.wait, lambda _: None)
+            self._call(function, replace(delivery, event=event), coroutines.wait, finish)
         except Reject as rejection:
             return rejection
         except BaseException as error:

@@ -15,7 +15,6 @@ from ._calls import T
 from ._values import Seconds, to_seconds
 from ._work import signals
 from ._work.coroutines import Coroutines
-from ._work.threads import Threads
 
 Argument = TypeVar("Argument")
 Hook = Callable[[Argument], contextlib.AbstractContextManager[Any]]
@@ -29,12 +28,12 @@ class Service(abc.ABC, Generic[Argument]):
     def __init__(
         self,
         drain_time: Seconds,
-        reuses_threads: bool,
+        keeps_threads: bool,
         cancels_tasks: bool,
         shares_loop: bool = True,
     ) -> None:
         self._drain_time, self._shares_loop = to_seconds(drain_time, "drain_time"), shares_loop
-        self._reuses_threads, self._cancels_tasks = reuses_threads, cancels_tasks
+        self._keeps_threads, self._cancels_tasks = keeps_threads, cancels_tasks
         self._hooks: list[Hook[Argument]] = []
         self._async_hooks: list[AsyncHook[Argument]] = []
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
@@ -103,7 +102,7 @@ class Service(abc.ABC, Generic[Argument]):
         )
 
     @abc.abstractmethod
-    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
         """Runs handlers until a drain time arrives in `_stops` and the drain is over."""
 
     def _run(self, concurrency: int, loop: asyncio.AbstractEventLoop | None) -> None:
@@ -111,9 +110,8 @@ class Service(abc.ABC, Generic[Argument]):
             raise RuntimeError(f"the {type(self).__name__} is already running")
         try:
             coroutines = Coroutines(loop, self._shares_loop, self._cancels_tasks)
-            threads = Threads(self._reuses_threads)
-            with contextlib.closing(coroutines), contextlib.closing(threads):
-                self._work(concurrency, coroutines, threads)
+            with contextlib.closing(coroutines):
+                self._work(concurrency, coroutines)
         finally:
             self._stops = queue.SimpleQueue()
             self._running.release()

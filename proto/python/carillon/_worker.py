@@ -41,7 +41,7 @@ class Worker(Service[Context]):
         capture_output: bool = True,
         share_loop: bool = True,
         cancel_tasks: bool = False,
-        reuse_threads: bool = False,
+        keep_threads: bool = False,
         max_abandoned: int = MAX_ABANDONED,
         **credentials: Unpack[Credentials],
     ) -> None:
@@ -51,10 +51,10 @@ class Worker(Service[Context]):
         `capture_output`, anything that a handler prints or logs goes to its attempt's log.
         Without `share_loop`, `run` gives each attempt of an `async` handler its own event loop.
         With `cancel_tasks`, `run` cancels the asyncio tasks that a failed handler has started.
-        With `reuse_threads`, a thread and its thread-local state serve attempts until one fails.
+        With `keep_threads`, a thread and its thread-local state outlive even a failed attempt.
         Up to `max_abandoned` handlers may keep running after their attempts without occupying a slot.
         """
-        super().__init__(drain_time, reuse_threads, cancel_tasks, share_loop)
+        super().__init__(drain_time, keep_threads, cancel_tasks, share_loop)
         if max_abandoned < 0:
             raise ValueError(f"max_abandoned must be 0 or more, not {max_abandoned!r}")
         self._max_abandoned = max_abandoned
@@ -89,7 +89,7 @@ class Worker(Service[Context]):
 
         return register
 
-    def _work(self, concurrency: int, coroutines: Coroutines, threads: Threads) -> None:
+    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
         if not self._handlers:
             raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
@@ -107,7 +107,8 @@ class Worker(Service[Context]):
         runner = Runner(self._nodes, handlers, self, coroutines, self._captures_output, host)
         if self._captures_output:
             records.install()
-        with output.captured() if self._captures_output else contextlib.nullcontext():
+        capture = output.captured() if self._captures_output else contextlib.nullcontext()
+        with capture, contextlib.closing(Threads(self._keeps_threads)) as threads:
             Loop(
                 self._nodes, hello, runner.perform, self._stops, threads, self._max_abandoned
             ).run()

@@ -26,6 +26,7 @@ from .threads import Threads
 
 _TICK = 0.05
 _GOODBYE_SECONDS = 2
+_FAILURES = api.Attempt.FAILED, api.Attempt.TIMEOUT
 _MAX_NOTES = 1000
 _REFUSALS = (
     grpc.StatusCode.UNAUTHENTICATED,
@@ -226,14 +227,20 @@ class Loop:
     def _start(self, attempt: Attempt) -> None:
         self._threads.start(lambda: self._handle(attempt))
 
-    def _handle(self, attempt: Attempt) -> bool:
+    def _handle(self, attempt: Attempt) -> tuple[bool, Callable[[], None]]:
         try:
             end = self._perform(attempt)
+        except BaseException as error:
+            self._failure = error
+            return True, self._end
+        has_failed = (attempt.stop or end).fail.outcome in _FAILURES
+        return has_failed, lambda: self._report(attempt, end)
+
+    def _report(self, attempt: Attempt, end: api.WorkRequest) -> None:
+        try:
             with self._lock:
                 self._session.finished(attempt, end, _now())
                 self._wake()
-            return attempt.stop is None and end.HasField("complete")
         except BaseException as error:
             self._failure = error
             self._end()
-            return False

@@ -83,10 +83,11 @@ class Runner:
 
         def finish(value: Any) -> api.WorkRequest:
             nonlocal end
-            if attempt.stop is not None and attempt.stop.fail.outcome == api.Attempt.TIMEOUT:
-                raise TimeoutError(
-                    f"{attempt.stop.fail.error}, so the handler's result is discarded"
-                )
+            # The execution may run again, so a hook must not commit the handler's work.
+            if attempt.stop is not None and attempt.stop.fail.outcome != api.Attempt.CANCELLED:
+                end = attempt.stop
+                cls = TimeoutError if end.fail.outcome == api.Attempt.TIMEOUT else InterruptedError
+                raise cls(end.fail.error)
             end = _completion(attempt, context, value, function)
             if end.HasField("fail"):
                 raise UnusableResult(end.fail.error)
@@ -103,7 +104,7 @@ class Runner:
                 function, context, lambda one: self._wait(one, attempt), finish
             )
         except BaseException as error:
-            # An unusable result stays final, even if a hook has replaced the exception.
+            # The outcome that `finish` has chosen stays, even if a hook has replaced the exception.
             if end is not None and end.HasField("fail"):
                 return end
             return attempt.failure("FAILED", _describe(error, attempt), **context._retry)

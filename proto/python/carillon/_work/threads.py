@@ -1,8 +1,7 @@
-"""Gives each handler a thread that holds no thread-local state of an earlier handler."""
+"""Runs handlers on threads that keep their thread-local state until a handler fails."""
 
 from __future__ import annotations
 
-import contextlib
 import contextvars
 import queue
 import sys
@@ -10,56 +9,55 @@ import threading
 from collections.abc import Callable
 
 from .._nodes import logger
-from . import thread_locals
+
+#: Calls a handler. Returns whether it has failed, and a function that reports its outcome.
+Work = Callable[[], tuple[bool, Callable[[], None]]]
 
 
 class Threads:
-    """Keeps a thread only if its handler has succeeded and, unless `reuses` is set, left no state in it.
+    """Ends a failed handler's thread, which may hold a broken connection, unless `keeps` is set."""
 
-    Replacing every thread would more than double the worker's CPU time for an empty job.
-    """
-
-    def __init__(self, reuses: bool) -> None:
-        self._reuses = reuses
-        self._ready: queue.SimpleQueue[Callable[[], bool] | None] = queue.SimpleQueue()
+    def __init__(self, keeps: bool) -> None:
+        self._keeps = keeps
+        self._ready: queue.SimpleQueue[Work | None] = queue.SimpleQueue()
         #: Has one item for each thread that waits for work.
         self._idle: list[None] = []
 
-    def start(self, work: Callable[[], bool]) -> None:
-        """`work` returns whether it succeeded. Raises `RuntimeError` if the host has no more threads."""
+    def start(self, work: Work) -> None:
+        """Raises `RuntimeError` if the host has no more threads."""
         try:
             self._idle.pop()
         except IndexError:
-            self._spawn()
+            threading.Thread(target=self._serve, name="carillon_handle", daemon=True).start()
         self._ready.put(work)
 
     def close(self) -> None:
         self._ready.put(None)
 
-    def _spawn(self) -> None:
-        threading.Thread(target=self._serve, name="carillon_handle", daemon=True).start()
-
     def _serve(self) -> None:
-        has_state = bool if self._reuses else thread_locals.watch()
         while work := self._ready.get():
-            if not contextvars.Context().run(work) or has_state():
-                # Starting a thread blocks, so a successor is started here, where no work waits for it.
-                with contextlib.suppress(RuntimeError):
-                    self._spawn()
-                    self._idle.append(None)
-                break
-            del work  # An idle thread keeps no payload or secret.
+            has_failed, report = contextvars.Context().run(work)
+            ends = has_failed and not self._keeps
+            _close_django_connections(only_old=not ends)
+            if ends:
+                return report()
+            # The report frees a slot. Its next work must find this thread idle, because an
+            # additional thread could take more connections than the program's pool has.
             self._idle.append(None)
-        else:
-            self.close()
-        _close_connections()
+            report()
+            del work, report  # An idle thread keeps no payload or secret.
+        self.close()
+        _close_django_connections(only_old=False)
 
 
-def _close_connections() -> None:
-    """Django leaves an ended thread's connections to the garbage collector, which may come too late."""
-    connections = getattr(sys.modules.get("django.db"), "connections", None)
+def _close_django_connections(only_old: bool) -> None:
+    """Django itself closes broken and expired connections only around web requests."""
+    db = sys.modules.get("django.db")
     try:
-        if connections and sys.modules["django.conf"].settings.configured:
-            connections.close_all()
+        # Another thread may still be importing the module.
+        if db and hasattr(db, "close_old_connections"):
+            close = db.close_old_connections if only_old else db.connections.close_all
+            if sys.modules["django.conf"].settings.configured:
+                close()
     except Exception:
         logger.exception("cannot close Django's database connections")
