@@ -242,6 +242,7 @@ class SSH(Commands, Case):
         # The first worker's outcome has survived.
         first = run.end("COMPLETED")["attempts"][0]
         self.assertIn("the connection to 127.0.0.1 was lost", first["error"])
+        self.assertEqual((first["outcome"], first["reason"]), ("LOST", "DISCONNECTED"))
         self.assert_gone(run)
         self.assertEqual(run.health()["state"], "HEALTHY")
 

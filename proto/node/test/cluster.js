@@ -106,6 +106,13 @@ test("a hook sees an error if the handler's result is discarded", async (t) => {
   assert.equal((await end).name, "AbortError");
 });
 
+test("a job can have the maximum number of labels", async () => {
+  const labels = Object.fromEntries(Array.from({ length: 64 }, (_, index) => [`label-${index}`, "x"]));
+  await client.applyJob("labelled", { labels, schedule: "@yearly" });
+  const job = await client.applyJob("labelled", { labels });
+  assert.deepEqual([{ ...job.labels }, job.schedule], [labels, ""]);
+});
+
 test("applyJob removes an option that ensureJob has set", async () => {
   assert.deepEqual({ ...(await client.ensureJob("ensured", { schedule: "@yearly" })).labels }, {});
   assert.equal((await client.applyJob("ensured")).schedule, "");
@@ -121,6 +128,13 @@ test("a step gets the results that it needs, inside the worker's hooks", async (
   assert.deepEqual([seen.results.a, seen.step, seen.parent, seen.outcome], [41, "b", id, null]);
   assert(seen.due < seen.deadline);
   assert.throws(() => seen.emit("too.late"), /the attempt has ended/);
+});
+
+test("a handler that returns after its timeout does not complete", async (t) => {
+  const overdue = ({ signal }) => signal.aborted || once(signal, "abort");
+  await work(t, { overdue }, { timeout: 1 });
+  const { attempts } = await client.wait(await client.enqueue("overdue"));
+  assert.equal(attempts.at(-1).outcome, "TIMEOUT");
 });
 
 test("cancellation aborts the signal", async (t) => {
