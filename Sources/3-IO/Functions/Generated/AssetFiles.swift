@@ -783,6 +783,9 @@ def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
                 fits.append(convert(value, hint, path))
         except _Mismatch as error:
             problems.append(str(error))
+        except Exception:  # A class may reject a value in any way, such as with `assert`.
+            if not fits:
+                raise
     if fits:
         return fits[0] if len(fits) == 1 else _best_fit(value, fits, path)
     if path in ("payload", "config") and value == {} and type(None) in hints:
@@ -791,12 +794,17 @@ def _alternative(value: Any, hints: tuple[Any, ...], path: str) -> Any:
 
 
 def _best_fit(value: Any, fits: list[Any], path: str) -> Any:
-    """Returns the conversion that drops the fewest members, and then adds the fewest."""
+    """Returns the conversion that drops the fewest members, and then adds the fewest.
+
+    The order of the union decides a tie, unless its first fit would drop members that others keep.
+    """
     if not isinstance(value, (dict, list)):
         return min(fits, key=lambda fit: _plain(fit) != value)
     sent, parts = dict(_parts(value)).keys(), [dict(_parts(fit)) for fit in fits]
     changes = [(len(sent - one.keys()), len(one.keys() - sent)) for one in parts]
     best, *others = (one for one, change in zip(parts, changes) if change == min(changes))
+    if changes[0][0] == min(changes)[0]:
+        return best[""]
     for other in others:
         for key, part in best.items():
             first, second = type(part), type(other.get(key))
