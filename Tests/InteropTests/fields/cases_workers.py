@@ -205,7 +205,9 @@ CHUNK = {
     "dropped_bytes": Acts(7),
     "last": Tested("StateMachineTests/RareFieldTests.swift:lastChunkMayExceedTheLimit"),
     "text": Acts("abc", {"data": ""}),
-    "standard_error": Tested("InteropTests/library/test_node.py:test_plain_text_becomes_lines"),
+    "standard_error": Tested(
+        "InteropTests/library/test_plain_logs.py:test_plain_text_becomes_lines"
+    ),
 }
 EXTEND = LEASE | {"by": Acts()}
 PROGRESS = LEASE | {"percent": Acts(50), "message": Acts("text"), "stop_error": Acts("text")}
