@@ -1271,7 +1271,7 @@ def flush(own: list[Any]) -> None:
         for file in group:
             try:
                 # A reader may be locked by a thread that waits for input.
-                if not hasattr(file, "writable") or file.writable():
+                if getattr(file, "writable", lambda: True)():
                     getattr(file, method)()
             except Exception as error:
                 # Other errors mean that the file is closed, or that its reader has gone.
