@@ -33,6 +33,7 @@ def neutral(seen, world, hidden, echo):
         return text
     # Cases use the years from 2035 on for times that matter, and leap days.
     text = re.sub(r"20(2\d|3[0-4])-(?!02-2[89]|03-01)\d\d-\d\dT[\d:.]+Z", "TIME", text)
+    text = re.sub(r'(?<="launch_id": ")[0-9a-f]{32}', "ID", text)
     return re.sub(r"\b[0-9A-Z]{13}\b", lambda id: id[0] if id[0].isalpha() else "ID", text)
 
 
