@@ -175,9 +175,9 @@ import Units
   mutating func onlyAnUnrestrictedWorkerReplacesAConnection(principal: String) {
     node.send(
       .enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
-    node.grant("team", .worker, Binding(queues: ["own"]))
+    node.grant("team", .worker, Binding(queues: ["host-tests"]))
     let session = node.worker(on: "web1", by: principal) {
-      $0.queues = ["own"]
+      $0.queues = ["host-tests"]
       $0.capabilities?.bootId = "boot"
     }
     #expect(session != .none && (host("web1").connection == nil) == (principal == "ann"))

@@ -144,7 +144,8 @@ struct LogArchiveTests {
     try settle()
     #expect(storedChunks == 0 && node.records(.logBlock).count == 3 * objects.count)
     #expect(try all(self) == before && before.count > 8)
-    try delete(id)
+    // A flow's logs belong to its steps, which are executions of their own.
+    for owner in Set(node.records(.logBlock).compactMap { Keys.id($0.key) }) { try delete(owner) }
     node.clean()
     try settle()
     #expect(isClean)
