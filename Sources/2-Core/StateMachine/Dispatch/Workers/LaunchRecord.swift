@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// What the cluster needs in order to end an attempt with a launcher after its worker was lost.
+/// The details with which the cluster ends a launched attempt after its worker is lost.
 struct LaunchRecord: Hashable, Sendable {
   /// The launch ID, which names the attempt's work outside the worker.
   var id: String
@@ -40,7 +40,7 @@ struct LaunchRecord: Hashable, Sendable {
 }
 
 extension LauncherName {
-  /// What a launcher supports. A worker declares each trait as the feature `NAME/TRAIT`.
+  /// A capability of a launcher. A worker declares each trait as the feature `NAME/TRAIT`.
   enum Trait: String {
     case background
     case stopAnywhere = "stop-anywhere"

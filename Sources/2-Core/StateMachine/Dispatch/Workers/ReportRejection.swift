@@ -2,7 +2,7 @@ import Units
 
 /// Why the cluster rejected the report of an attempt's end. It proves that the handler has ended.
 struct ReportRejection: Hashable, Sendable {
-  /// What the worker tried to report. A later rejection never lowers the kind.
+  /// The kind of the rejected report. A later rejection never lowers the kind.
   enum Kind: UInt8 { case failure, finalFailure, completion }
 
   static let endReason = "REPORT_REJECTED"
