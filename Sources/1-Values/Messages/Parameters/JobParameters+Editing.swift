@@ -5,7 +5,7 @@ extension JobParameters {
   public typealias TextError = JobParameter.TextError
 
   /// The schema of a job before its first parameter. It rejects misspelled names.
-  private static let blank: [JSON.Member] = [
+  public static let blank: [JSON.Member] = [
     .init("type", .string("object")), .init("additionalProperties", .bool(false)),
   ]
 
