@@ -11,6 +11,7 @@ import comments
 import forms
 import job_fields
 import methods
+import metrics
 import model
 import node
 import python
@@ -74,12 +75,16 @@ def make():
     outputs.update(assets.assets())
     outputs.update(python.outputs(files))
     outputs.update(node.outputs(files))
+    outputs.update(metrics.outputs())
     return outputs
 
 
 def present():
     """Maps the path of each existing generated file to its contents."""
     found = {}
+    if os.path.exists(metrics.PAGE):
+        with open(metrics.PAGE) as page:
+            found[metrics.PAGE] = page.read()
     for owned in OWNED:
         for folder, _, files in os.walk(owned):
             for name in files:

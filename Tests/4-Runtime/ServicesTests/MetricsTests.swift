@@ -330,7 +330,7 @@ import Units
       let cell = labels.map { " `\($0)`" }.joined(separator: ",")
       printed.append("| `\(help[2])` | \(type) |\(cell) | \(help[3]) |")
     }
-    let path = Repository.path("docs/operate/monitoring.md")
+    let path = Repository.path("docs/reference/metrics.md")
     let listed = try String(contentsOfFile: path, encoding: .utf8).split(separator: "\n")
       .filter { $0.hasPrefix("| `carillon_") || $0.hasPrefix("| `process_") }
       .map { String($0).replacing(#/ (node|leader|author) \|/#, with: "", maxReplacements: 1) }
