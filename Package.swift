@@ -246,7 +246,7 @@ add(
       "Console",
       [
         "Gateway", "APISchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
-        "SystemClock", "Units", "YAML",
+        "Files", "SystemClock", "Units", "YAML",
       ]
         + http + nio,
       exclude: ["DESIGN.md", "Assets"]),

@@ -98,6 +98,13 @@ class Contents(unittest.TestCase):
                     dead.append(f"{page.relative_to(folder)}: {link}")
         self.assertEqual(dead, [])
 
+    def test_the_site_has_every_page_of_the_manual(self):
+        folder, site = self.tree / "usr/share/doc/carillon", self.tree / "usr/share/carillon/manual"
+        self.assertCountEqual(
+            [page.relative_to(site).with_suffix(".md") for page in site.glob("*/*.html")],
+            [page.relative_to(folder) for page in folder.glob("*/*.md")],
+        )
+
     def test_every_command_and_option_is_in_the_manual_page(self):
         for program in PROGRAMS:
             page = self.tree / f"usr/share/man/man1/{program}.1.gz"

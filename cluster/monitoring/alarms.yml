@@ -1,4 +1,5 @@
 # Prometheus alerting rules for Carillon. docs/operate/alarms.md is the runbook for each alarm.
+# `runbook_url` leads to that page in the console that the external label `carillon_console` names.
 #
 # Scrape each cluster as a separate `job` whose name begins with "carillon", at least every 30 s.
 #
@@ -23,6 +24,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the leader {{ $labels.instance }} is running, but is not making progress"
           runbook: docs/operate/alarms.md#carillonnoprogress
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnoprogress'
 
       # Uses the maximum, because a failing disk completes an operation now and then.
       - alert: CarillonNodeImpaired
@@ -34,6 +36,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: node {{ $labels.member }} is impaired (cause: {{ $labels.cause }})"
           runbook: docs/operate/alarms.md#carillonnodeimpaired
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnodeimpaired'
 
       # Also fires if no node can be scraped, provided that the job's name begins with "carillon".
       - alert: CarillonNoLeader
@@ -46,6 +49,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the cluster has no reachable leader, so it cannot accept or start work"
           runbook: docs/operate/alarms.md#carillonnoleader
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnoleader'
 
       # When there is no leader, no node is ready. CarillonNoLeader reports that case once per cluster.
       - alert: CarillonNodeDown
@@ -61,6 +65,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: node {{ $labels.instance }} is down or not ready"
           runbook: docs/operate/alarms.md#carillonnodedown
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnodedown'
 
       - alert: CarillonNoVoterToSpare
         expr: |
@@ -73,6 +78,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: no redundancy, so the cluster will stop if one more voter fails"
           runbook: docs/operate/alarms.md#carillonnovotertospare
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnovotertospare'
 
       # A rolling restart of five nodes causes at most five leader changes.
       - alert: CarillonFrequentElections
@@ -84,6 +90,7 @@ groups:
         annotations:
           summary: '{{ $labels.job }}: the leader changed {{ $value | printf "%.0f" }} times in 15 minutes'
           runbook: docs/operate/alarms.md#carillonfrequentelections
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonfrequentelections'
 
       # Compares the lag with the entries committed in the last minute, so the rule works at any load.
       - alert: CarillonMemberLags
@@ -100,6 +107,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: member {{ $labels.member }} is more than a minute behind the leader"
           runbook: docs/operate/alarms.md#carillonmemberlags
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonmemberlags'
 
       # Counts only methods that have a duration metric, because streams and long polls normally end at an
       # election or at their deadline. A single burst of errors stays in the range for 5 minutes, which is
@@ -118,6 +126,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $value | humanizePercentage }} of API calls are failing"
           runbook: docs/operate/alarms.md#carilloncallsfail
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carilloncallsfail'
 
       - alert: CarillonMixedVersions
         expr: |
@@ -130,6 +139,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the nodes are running {{ $value }} different releases"
           runbook: docs/operate/alarms.md#carillonmixedversions
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonmixedversions'
 
   - name: carillon-node
     rules:
@@ -144,6 +154,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: disk syncs on {{ $labels.instance }} take {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonslowsyncs
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonslowsyncs'
 
       - alert: CarillonDiskFillsUp
         expr: |
@@ -155,6 +166,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: {{ $labels.instance }} has only {{ $value | humanize1024 }}B of disk space left"
           runbook: docs/operate/alarms.md#carillondiskfillsup
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillondiskfillsup'
 
       # Uses the maximum, because a full node briefly rises above the threshold whenever it deletes a file.
       - alert: CarillonDiskFull
@@ -166,6 +178,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: free disk space on {{ $labels.instance }} is below the disk.low threshold"
           runbook: docs/operate/alarms.md#carillondiskfull
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillondiskfull'
 
       # Short-lived certificates are renewed automatically before the last sixth of their lifetime, so the
       # rule ignores them until then.
@@ -185,6 +198,7 @@ groups:
             {{ $labels.job }}: the {{ $labels.certificate }} certificate of {{ $labels.instance }}
             {{ if gt $value 0.0 }}expires in {{ $value | humanizeDuration }}{{ else }}has expired{{ end }}
           runbook: docs/operate/alarms.md#carilloncertificateends
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carilloncertificateends'
 
       - alert: CarillonClockJumped
         expr: abs(carillon_clock_error_seconds) > 0
@@ -196,6 +210,7 @@ groups:
             {{ $labels.job }}: the cluster's time and the clock of {{ $labels.instance }} differ by
             {{ $value | humanizeDuration }}
           runbook: docs/operate/alarms.md#carillonclockjumped
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonclockjumped'
 
       - alert: CarillonClockSkew
         expr: |
@@ -206,6 +221,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the clock of {{ $labels.member }} is off by {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonclockskew
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonclockskew'
 
   - name: carillon-work
     rules:
@@ -218,6 +234,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: a scheduled run is overdue by {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonscheduleslate
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonscheduleslate'
 
       - alert: CarillonNoWorker
         expr: |
@@ -228,6 +245,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: no worker can run {{ $value }} of the executions in queue {{ $labels.queue }}"
           runbook: docs/operate/alarms.md#carillonnoworker
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnoworker'
 
       # The other reasons for waiting are deliberate: a pause, a disabled job, a freeze or a delay.
       - alert: CarillonWorkWaits
@@ -243,6 +261,7 @@ groups:
             {{ $labels.job }}: an execution in queue {{ $labels.queue }} has been waiting for
             {{ $value | humanizeDuration }}
           runbook: docs/operate/alarms.md#carillonworkwaits
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonworkwaits'
 
       # "> 2.5" means at least three failures, because increase() extrapolates and returns fractions.
       - alert: CarillonExecutionsFail
@@ -259,6 +278,7 @@ groups:
             {{ $labels.job }}: {{ $value | humanizePercentage }} of the executions of job {{ $labels.job_name }}
             failed after all retries
           runbook: docs/operate/alarms.md#carillonexecutionsfail
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonexecutionsfail'
 
       # The cluster computes each job's health. A pause is deliberate, so it does not raise an alarm.
       - alert: CarillonJobUnhealthy
@@ -270,6 +290,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: job {{ $labels.job_name }} is {{ $labels.state }}"
           runbook: docs/operate/alarms.md#carillonjobunhealthy
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonjobunhealthy'
 
       - alert: CarillonHostAway
         expr: |
@@ -280,6 +301,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: host {{ $labels.host }} has had no worker for {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonhostaway
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonhostaway'
 
       - alert: CarillonTokenExpires
         expr: |
@@ -290,6 +312,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: access tokens that expire soon or expired recently: {{ $value }}"
           runbook: docs/operate/alarms.md#carillontokenexpires
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillontokenexpires'
 
       - alert: CarillonLogBucketFails
         expr: |
@@ -300,6 +323,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: log buckets in which uploads or deletions fail: {{ $value }}"
           runbook: docs/operate/alarms.md#carillonlogbucketfails
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonlogbucketfails'
 
       - alert: CarillonOverloaded
         expr: |
@@ -310,6 +334,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the cluster is overloaded and rejects {{ $value | humanize }} calls per second"
           runbook: docs/operate/alarms.md#carillonoverloaded
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonoverloaded'
 
       - alert: CarillonIdempotencyKeysFill
         expr: |
@@ -321,6 +346,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: the idempotency key table is {{ $value | humanizePercentage }} full"
           runbook: docs/operate/alarms.md#carillonidempotencykeysfill
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonidempotencykeysfill'
 
       - alert: CarillonDeadLetters
         expr: |
@@ -331,6 +357,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: failed executions waiting to be requeued or discarded: {{ $value }}"
           runbook: docs/operate/alarms.md#carillondeadletters
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillondeadletters'
 
   - name: carillon-notices
     rules:
@@ -342,6 +369,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: a notification has been undelivered for {{ $value | humanizeDuration }}"
           runbook: docs/operate/alarms.md#carillonnoticesundelivered
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonnoticesundelivered'
 
   - name: carillon-consumers
     rules:
@@ -356,6 +384,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: consumer {{ $labels.consumer }} is {{ $value | humanizeDuration }} behind"
           runbook: docs/operate/alarms.md#carillonconsumerlags
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonconsumerlags'
 
       # Fires when the oldest pending event is halfway to deletion. In the "(other)" series, the two values
       # may come from different consumers.
@@ -371,6 +400,7 @@ groups:
             {{ $labels.job }}: consumer {{ $labels.consumer }} will start losing events in
             {{ $value | humanizeDuration }}
           runbook: docs/operate/alarms.md#carillonconsumernearscut
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonconsumernearscut'
 
       # Only the leader reports this total, so increase() would miss events lost during a leader change.
       - alert: CarillonConsumerLosesEvents
@@ -383,6 +413,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: events deleted before consumer {{ $labels.consumer }} processed them: {{ $value }}"
           runbook: docs/operate/alarms.md#carillonconsumerlosesevents
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonconsumerlosesevents'
 
       - alert: CarillonConsumerDeadLetters
         expr: |
@@ -395,3 +426,4 @@ groups:
             {{ $labels.job }}: failed events of consumer {{ $labels.consumer }} waiting to be requeued or
             discarded: {{ $value }}
           runbook: docs/operate/alarms.md#carillonconsumerdeadletters
+          runbook_url: '{{ or $externalLabels.carillon_console "http://127.0.0.1:7680" }}/docs/operate/alarms.html#carillonconsumerdeadletters'

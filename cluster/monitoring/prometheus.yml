@@ -3,6 +3,9 @@
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
+  external_labels:
+    # Alarms link to the manual that this console serves.
+    carillon_console: https://n1.example.org:7680
 
 rule_files:
   - alarms.yml

@@ -121,6 +121,8 @@ stage_documents() {
   filled $from/carillon-join.8 | gzip -9n >"$share/man/man8/carillon-join.8.gz"
 
   stage_manual "$doc"
+  # The console serves the site, so it is not under share/doc, which small images omit.
+  tools/manual "$share/carillon/manual"
   cp $from/debian/copyright "$doc"
   # The Apache License requires these notices to be distributed with the programs.
   for notice in "$bin"/../../checkouts/*/NOTICE.txt; do

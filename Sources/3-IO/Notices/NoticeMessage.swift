@@ -64,6 +64,8 @@ public struct NoticeContent: Hashable, Sendable {
   /// The step in which a flow failed.
   public var step = ""
   public var link = ""
+  /// The console's URL without a final slash, or empty if there is no console.
+  public var console = ""
 
   // Secrets are already masked in these four fields.
   public var command = ""

@@ -15,8 +15,12 @@ package final class WebConsole: Pages {
 
   private let visitorCheck = VisitorCheck()
   private let views = Views()
+  private let manual: Manual
 
-  package init(under base: BasePath = .root) { Link.base = base }
+  package init(under base: BasePath, manualDirectory: String) {
+    Link.base = base
+    manual = Manual(directory: manualDirectory)
+  }
 
   package func respond(to request: Request, _ access: NodeAccess) async throws -> Response {
     var response: Response
@@ -29,7 +33,9 @@ package final class WebConsole: Pages {
       // The body of a POST may be unread.
       if request.method == .post { response.headers[.connection] = "close" }
     }
-    response.headers[.contentSecurityPolicy] = WebConsole.policy
+    if !response.headers.contains(.contentSecurityPolicy) {
+      response.headers[.contentSecurityPolicy] = WebConsole.policy
+    }
     // With `no-referrer`, browsers submit forms with `Origin: null`, which the gateway rejects.
     response.headers[.named("Referrer-Policy")] = "same-origin"
     return response
@@ -59,6 +65,7 @@ package final class WebConsole: Pages {
         """)
     }
     if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
+    if !isPost, let file = try manual.response(to: here, request.headers) { return file }
     let token = Cookie.session.value(in: request.headers).flatMap { try? AccessToken(checking: $0) }
     guard let user = SingleSignOn.newProxyUser(in: request.headers) else {
       return try await dispatch(request, to: here, token, access)

@@ -1,5 +1,6 @@
 import Certificates
 import Console
+import Files
 import GRPC
 import Gateway
 import Logging
@@ -63,12 +64,20 @@ struct RunningConsole: Sendable {
     await gateway.stop(within: grace)
   }
 
+  /// An installation has the manual's site among its shared files, and a build has it beside the
+  /// program.
+  private static var manualDirectory: String {
+    let programs = Files.parent(of: HostFiles.resolved("/proc/self/exe") ?? "/")
+    return programs + (programs.hasSuffix("/bin") ? "/../share/carillon/manual" : "/manual")
+  }
+
   private static func listening(
     _ options: GatewayOptions, logger: Logger
   ) async throws(NodeEnd) -> RunningGateway {
     do {
       return try await RunningGateway.start(
-        options, pages: WebConsole(under: options.base), logger: logger)
+        options, pages: WebConsole(under: options.base, manualDirectory: manualDirectory),
+        logger: logger)
     } catch {
       switch error {
       case .invalid(let why): throw NodeEnd(.configuration, "console: \(why)")

@@ -8,6 +8,7 @@ from api_names import api_names_on
 from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
 from nodes import ROOT, eventually
 from playwright.sync_api import expect
+from test_manual import build_manual
 
 # The name of its screenshots, the address with the ids from `Datacenter.fill`, and what it says.
 PAGES = [
@@ -265,6 +266,7 @@ class Pages(ConsoleTest):
         self.sees("1 execution")
 
     def test_no_link_is_broken(self):
+        build_manual()
         self.tolerate(400, 404)
         self.open("/search")
         crawl = """async (pages) => {

@@ -30,6 +30,7 @@ def setUpModule():
 class Source(unittest.TestCase):
     def test_eslint_finds_nothing(self):
         checks["eslint"].result()
+        run(*ESLINT, "--config", SOURCE / "eslint.config.js", cwd=ROOT / "tools/site")
 
     def test_the_source_agrees_with_its_types(self):
         checks["tsc"].result()

@@ -244,6 +244,7 @@ tests:
             exp_annotations:
               summary: "j: the console certificate of a1 has expired"
               runbook: docs/operate/alarms.md#carilloncertificateends
+              runbook_url: http://127.0.0.1:7680/docs/operate/alarms.html#carilloncertificateends
 
   - name: keys that pass 70 % across a change of leader, and keys that stay below
     interval: 1m

@@ -41,6 +41,7 @@ class FileTests(unittest.TestCase):
             self.assertEqual(
                 rule["annotations"]["runbook"], f"docs/operate/alarms.md#{name.lower()}"
             )
+            self.assertRegex(rule["annotations"]["runbook_url"], f"/alarms.html#{name.lower()}$")
             self.assertIn(len(commands(name)), (1, 2), name)
 
     def test_the_table_of_the_page_has_each_severity_and_duration(self):
@@ -52,7 +53,7 @@ class FileTests(unittest.TestCase):
 
     def test_rules_and_dashboard_use_documented_metrics(self):
         documented = re.findall(
-            r"^\| `(\w+)`", (ROOT / "docs/operate/monitoring.md").read_text(), re.M
+            r"^\| `(\w+)`", (ROOT / "docs/reference/metrics.md").read_text(), re.M
         )
         queries = [rule["expr"] for rule in RULES.values()]
         queries += [target["expr"] for panel in PANELS for target in panel["targets"]]

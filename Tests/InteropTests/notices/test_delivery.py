@@ -40,6 +40,7 @@ class Delivery(NoticeCase):
         for text in ["mode --full", "password=", "\n    .\n", "Größe", "0" * 1199 + "7"]:
             self.assertIn(text, mail.text)
         self.assertNotIn("hunter2", mail.text)
+        self.assertRegex(mail.text, r"Manual: +http://[\d.:]+/docs/guides/job-health\.html\n")
         link = re.search(r"Link: +(http://127\.0\.0\.1:\S+)", mail.text)[1]
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(link) as page:
             self.assertIn(execution, page.read().decode())

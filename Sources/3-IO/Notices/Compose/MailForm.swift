@@ -39,6 +39,7 @@ enum MailForm {
   private static func details(of notice: NoticeContent) -> String {
     var lines = [notice.headline, ""] + notice.rows
     if !notice.shownLink.isEmpty { lines.append(NoticeContent.row("Link", notice.shownLink)) }
+    if !notice.manualLink.isEmpty { lines.append(NoticeContent.row("Manual", notice.manualLink)) }
     for note in notice.notes { lines += ["", note] }
     let log =
       notice.logPart == .output
@@ -59,5 +60,21 @@ extension NoticeContent.LogPart {
       "Last lines before the log reached its size limit (the rest was not stored):"
     case .output: "Output:"
     }
+  }
+}
+
+extension NoticeContent {
+  /// The URL of the manual's page about this problem, or empty if there is nothing to look up.
+  fileprivate var manualLink: String {
+    let source: String? =
+      switch kind {
+      case .failed, .ranTooLong, .didNotStart: "docs/guides/job-health.md"
+      case .workerLost: "docs/operate/lost-hosts.md"
+      case .noSuccess: "docs/guides/watchdog.md"
+      case .approvalWanted: "docs/guides/approvals.md"
+      case .cluster: "docs/operate/doctor.md"
+      case .recovered, .output, .test: nil
+      }
+    return source.map { Self.shown(link: "\(console)/\($0.dropLast(2))html") } ?? ""
   }
 }

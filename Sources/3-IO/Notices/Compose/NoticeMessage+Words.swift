@@ -155,7 +155,9 @@ extension NoticeContent {
   }
 
   /// The link, or empty unless it is a web address that no format could mistake for markup.
-  var shownLink: String {
+  var shownLink: String { Self.shown(link: link) }
+
+  static func shown(link: String) -> String {
     let isWeb = link.hasPrefix("https://") || link.hasPrefix("http://")
     let isPlain = link.utf8.allSatisfy { $0.isAlphanumeric(or: "-._~:/?#[]@!$&'()*+,;=%") }
     return isWeb && isPlain && link.utf8.count <= 1_024 ? link : ""

@@ -71,7 +71,8 @@ extension Page {
       aria-label="Search" placeholder="Search  \
       /"></form>\(if: visit.identity.accessEnabled, person)</div><div \
       class="context">\(strip)<div \
-      class="switches">\(modules)\(Page.zoneSwitch)\(Page.themeSwitch)</div></div><div \
+      class="switches">\(modules)\(Page.zoneSwitch)\(Page.themeSwitch)<a \
+      href="\(Manual.page(about: visit.here))" target="_blank">Manual</a></div></div><div \
       class="floating"><div id="connection" role="alert"></div><div id="held" \
       hidden><span></span><button>Update</button></div></div><div id="notice" \
       role="status">\(notice)</div></header>\(main)\(Page.footer)

@@ -20,9 +20,10 @@ enum Assets {
     return texts.mapValues { Body(Bytes($0.utf8)) }
   }()
 
-  private static let types: [Substring?: String] = [
+  static let types: [Substring?: String] = [
     "css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8",
-    "svg": "image/svg+xml",
+    "svg": "image/svg+xml", "html": "text/html; charset=utf-8", "json": "application/json",
+    "png": "image/png",
   ]
 
   static func link(_ name: String) -> Link { Link("-", "assets", version, name) }

@@ -25,6 +25,7 @@ extension NoticeMessage {
       {
         content.zone = .init(name: name, offset: zone.segment(at: content.time).offset)
       }
+      content.console = console
       if !console.isEmpty { content.link = console + notice.consolePath }
       return content
     }
