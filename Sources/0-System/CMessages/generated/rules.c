@@ -1938,6 +1938,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 4, 4, 1, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 243, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2633,6 +2641,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 362, 4, 1, 0},
   {65535, 0, 1, 0, 0},
@@ -2662,6 +2671,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 23, 4, 0, 0},
+  {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 13, 3, 0, 0},
@@ -2686,6 +2696,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 2, 0, 0},
+  {11, 0, 1, 0, 0},
+  {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 47, 3, 0, 0},
@@ -2727,7 +2742,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 374, 4, 1, 0},
+  {1, 375, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 48, 3, 0, 0},
@@ -2740,8 +2755,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 378, 4, 2, 1},
   {65535, 379, 4, 2, 1},
+  {65535, 380, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2753,7 +2768,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 377, 4, 1, 0},
+  {65535, 378, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2798,7 +2813,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 385, 4, 0, 0},
+  {1, 386, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2818,10 +2833,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 392, 4, 1, 0},
   {1, 393, 4, 1, 0},
   {1, 394, 4, 1, 0},
-  {9, 395, 4, 1, 0},
+  {1, 395, 4, 1, 0},
+  {9, 396, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2829,9 +2844,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 396, 4, 1, 0},
+  {3, 397, 4, 1, 0},
   {3, 131, 4, 8, 0},
-  {3, 400, 4, 9, 0},
+  {3, 401, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2876,12 +2891,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 398, 4, 0, 0},
+  {9, 399, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 391, 4, 0, 0},
-  {1, 400, 4, 1, 0},
+  {1, 392, 4, 0, 0},
+  {1, 401, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -2901,7 +2916,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 391, 4, 1, 0},
+  {65535, 392, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2925,8 +2940,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 410, 4, 1, 0},
-  {65535, 391, 4, 0, 0},
+  {65535, 411, 4, 1, 0},
+  {65535, 392, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3043,7 +3058,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 127, 4, 0, 0},
-  {11, 415, 4, 0, 0},
+  {11, 416, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3055,12 +3070,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 412, 4, 0, 0},
+  {9, 413, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 413, 4, 0, 0},
+  {9, 414, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3068,10 +3083,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 413, 4, 1, 0},
+  {65535, 414, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 413, 4, 0, 0},
+  {9, 414, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3086,7 +3101,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 414, 4, 1, 0},
+  {65535, 415, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3137,14 +3152,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 430, 4, 1, 0},
+  {65535, 431, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {11, 431, 4, 0, 0},
+  {11, 432, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3152,7 +3167,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 431, 4, 1, 0},
+  {65535, 432, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3178,7 +3193,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 439, 4, 0, 0},
+  {9, 440, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3188,10 +3203,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 439, 4, 1, 0},
+  {65535, 440, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 439, 4, 0, 0},
+  {9, 440, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3204,8 +3219,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 449, 4, 1, 0},
   {65535, 450, 4, 1, 0},
+  {65535, 451, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3229,7 +3244,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 455, 4, 1, 0},
+  {9, 456, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3280,7 +3295,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {11, 457, 4, 0, 0},
+  {11, 458, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3288,7 +3303,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 456, 4, 0, 0},
+  {1, 457, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3296,7 +3311,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 456, 4, 1, 0},
+  {65535, 457, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -5237,6 +5252,14 @@ const char *const carillon_field_names[] = {
   "warning_details",
   "stall_duration",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "last_backup_time",
+  NULL,
   "members",
   "configuration_index",
   "joint",
@@ -5932,6 +5955,7 @@ const char *const carillon_field_names[] = {
   "module",
   "words",
   "only",
+  "compare_durations",
   NULL,
   "jobs",
   "total",
@@ -5961,6 +5985,7 @@ const char *const carillon_field_names[] = {
   "events",
   "at_boot",
   "health",
+  "former_duration",
   NULL,
   "execution",
   "state",
@@ -5983,6 +6008,11 @@ const char *const carillon_field_names[] = {
   NULL,
   "job",
   "update_mask",
+  "expected_version",
+  "validate_only",
+  NULL,
+  "job",
+  "new_name",
   "expected_version",
   "validate_only",
   NULL,
@@ -6847,221 +6877,222 @@ const carillon_message_rule carillon_message_rules[] = {
   {1886, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
   {1891, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
   {1895, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1902, 33, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1935, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1935, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1939, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {1942, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {1950, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1959, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1963, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1968, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1976, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1980, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1982, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1986, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1988, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1992, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1998, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2000, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2003, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2008, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2016, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2022, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2026, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2029, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2033, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2033, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2039, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2061, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2064, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2067, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2072, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2074, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2076, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2082, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2091, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2099, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2105, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2109, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2114, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2117, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2121, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2124, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2131, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2136, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2144, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2153, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2191, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2194, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2196, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2201, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2204, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2209, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2213, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2259, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2262, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2264, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2269, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2272, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2277, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2281, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2285, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2287, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2292, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2298, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2302, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2305, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2308, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2314, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2316, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2318, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2320, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2325, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2330, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2334, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2338, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2341, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2347, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2349, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2352, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2354, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2358, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2361, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2366, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2372, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2375, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2379, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2383, 32, 65535, 0, 0}, /* carillon.v1.Host */
-  {2415, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2421, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
-  {2426, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2430, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2436, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2439, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2443, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2448, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2450, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2456, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2458, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2461, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2467, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2469, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2471, 76, 65535, 0, 0}, /* carillon.v1.Job */
-  {2547, 22, 11, 0, 0}, /* carillon.v1.FlowStep */
-  {2569, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2585, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2589, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2592, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2595, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2600, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2603, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2606, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2609, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2611, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2618, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2623, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2631, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2636, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2660, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2665, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2668, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2671, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2679, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2684, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2689, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2692, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2697, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2709, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2724, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2726, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2732, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2737, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2740, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2744, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2758, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2763, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2766, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2774, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2778, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2780, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2783, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2789, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2795, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2797, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2799, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2802, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2807, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2830, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2838, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2845, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2849, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2862, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2867, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2875, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2877, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2882, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2891, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2893, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2898, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2902, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2905, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2910, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2915, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2919, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2922, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2925, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2932, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2939, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2980, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3011, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3042, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3052, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3052, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3057, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3060, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3062, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3065, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3068, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3073, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3077, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3083, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3086, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3089, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3091, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3093, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3095, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3109, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3129, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3134, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3137, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3141, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3144, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3149, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3152, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3154, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3175, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3178, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3180, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3185, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3188, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3193, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3197, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3199, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3201, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3205, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3209, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3214, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3217, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3221, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3226, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3228, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3232, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3279, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3285, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3285, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3293, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1902, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1943, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1943, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1947, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1950, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1958, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1967, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1971, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1976, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1984, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1988, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1990, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1994, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1996, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2000, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2006, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2008, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2011, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2016, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2024, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2030, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2034, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2037, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2041, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2041, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2047, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2069, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2072, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2075, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2080, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2082, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2084, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2090, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2099, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2107, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2113, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2117, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2122, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2125, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2129, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2132, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2139, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2144, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2152, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2161, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2199, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2202, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2204, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2209, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2212, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2217, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2221, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2267, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2270, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2272, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2277, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2280, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2285, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2289, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2293, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2295, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2300, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2306, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2310, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2313, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2316, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2322, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2324, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2326, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2328, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2333, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2338, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2342, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2346, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2349, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2355, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2357, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2360, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2362, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2366, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2369, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2374, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2380, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2383, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2387, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2391, 32, 65535, 0, 0}, /* carillon.v1.Host */
+  {2423, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2429, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
+  {2434, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2438, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2444, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2447, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2451, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2456, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2458, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2464, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2466, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2469, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2475, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2477, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2479, 76, 65535, 0, 0}, /* carillon.v1.Job */
+  {2555, 22, 11, 0, 0}, /* carillon.v1.FlowStep */
+  {2577, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2593, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2597, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2600, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2603, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2608, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2611, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2614, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2617, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2619, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2626, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2631, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2640, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2645, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2670, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2675, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2678, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2681, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2689, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2694, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2699, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2704, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2707, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2712, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2724, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2739, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2741, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2747, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2752, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2755, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2759, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2773, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2778, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2781, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2789, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2793, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2795, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2798, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2804, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2810, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2812, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2814, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2817, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2822, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2845, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2853, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2860, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2864, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2877, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2882, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2890, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2892, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2897, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2906, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2908, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2913, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2917, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2920, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2925, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2930, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2934, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2937, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2940, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2947, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2954, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2995, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3026, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3057, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3067, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3067, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3072, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3075, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3077, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3080, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3083, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3088, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3092, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3098, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3101, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3104, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3106, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3108, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3110, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3124, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3144, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3149, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3152, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3156, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3159, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3164, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3167, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3169, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3190, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3193, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3195, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3200, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3203, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3208, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3212, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3214, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3216, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3220, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3224, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3229, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3232, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3236, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3241, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3243, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3247, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3294, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3300, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3300, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3308, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8052,26 +8083,26 @@ const char *const carillon_field_deprecations[] = {
   [1864] = "Use the node's metrics.",
   [1865] = "Use `log_bytes` for the size of the log.",
   [1904] = "A cluster has no name. Use its ID in `cluster`.",
-  [2037] = "Use the time of the event `zones.updated`.",
-  [2058] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2820] = "Use `Job.isolation`.",
-  [2825] = "Use `Job.labels`.",
-  [2833] = "Use `Job.description`.",
-  [3239] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3240] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3241] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3242] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3256] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3261] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3262] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3263] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3265] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3266] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3267] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3268] = "Use `retention`.",
-  [3269] = "Use `retention`.",
-  [3273] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3296] = NULL,
+  [2045] = "Use the time of the event `zones.updated`.",
+  [2066] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2835] = "Use `Job.isolation`.",
+  [2840] = "Use `Job.labels`.",
+  [2848] = "Use `Job.description`.",
+  [3254] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3255] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3256] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3257] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3271] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3276] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3277] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3278] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3280] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3281] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3282] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3283] = "Use `retention`.",
+  [3284] = "Use `retention`.",
+  [3288] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3311] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

@@ -468,6 +468,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_job_days_response__day(void) { return &carillon__v1__list_job_days_response__day__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_job_days_response(void) { return &carillon__v1__list_job_days_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_job_request(void) { return &carillon__v1__update_job_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__rename_job_request(void) { return &carillon__v1__rename_job_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_job_request(void) { return &carillon__v1__delete_job_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__enable_job_request(void) { return &carillon__v1__enable_job_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__disable_job_request(void) { return &carillon__v1__disable_job_request__descriptor; }

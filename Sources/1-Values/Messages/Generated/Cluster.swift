@@ -631,8 +631,11 @@ public struct ClusterStatus: WireMessage {
   /// How long the leader has had log entries waiting without completing any of them. It is unset while the
   /// leader makes progress, and if there is no leader.
   public var stallDuration: TimeSpan?
+  /// When the last backup was taken. It is unset if none has been recorded, and for a caller whose role is
+  /// limited to some jobs or queues.
+  public var lastBackupTime: Instant?
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: TimeSpan? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = [], warningDetails: [Warning] = [], stallDuration: TimeSpan? = nil, lastBackupTime: Instant? = nil) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -665,6 +668,7 @@ public struct ClusterStatus: WireMessage {
     self.alertCounts = alertCounts
     self.warningDetails = warningDetails
     self.stallDuration = stallDuration
+    self.lastBackupTime = lastBackupTime
   }
 
   public init() {}
@@ -1619,6 +1623,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
       self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
     }
     if unsafe c.pointee.stall_duration != nil { self.stallDuration = try unsafe Reading.timeout(c.pointee.stall_duration, "stall_duration") }
+    if unsafe c.pointee.last_backup_time != nil { self.lastBackupTime = try unsafe Reading.instant(c.pointee.last_backup_time, "last_backup_time") }
   }
 
   @inline(never)
@@ -1698,6 +1703,9 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     if let stallDuration {
       unsafe c.pointee.stall_duration = Writing.timeout(stallDuration)
     }
+    if let lastBackupTime {
+      unsafe c.pointee.last_backup_time = Writing.instant(lastBackupTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1734,6 +1742,7 @@ extension ClusterStatus: @unsafe ProtobufCBacked {
     writer.field("alertCounts", alertCounts)
     writer.field("warningDetails", warningDetails)
     writer.field("stallDuration", stallDuration)
+    writer.field("lastBackupTime", lastBackupTime)
     writer.endObject()
   }
 }

@@ -729,8 +729,11 @@ public struct SummarizeJobsRequest: WireMessage {
   /// Includes only the jobs in this category: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION
   /// or DISABLED.
   public var only: String = ""
+  /// If true, `former_duration` is set for the jobs that have become much slower. The node then reads
+  /// the daily statistics of the jobs in the page.
+  public var compareDurations: Bool = false
 
-  public init(pageSize: UInt32 = 0, skip: UInt32 = 0, filter: String = "", orderBy: String = "", module: String = "", words: String = "", only: String = "") {
+  public init(pageSize: UInt32 = 0, skip: UInt32 = 0, filter: String = "", orderBy: String = "", module: String = "", words: String = "", only: String = "", compareDurations: Bool = false) {
     self.pageSize = pageSize
     self.skip = skip
     self.filter = filter
@@ -738,6 +741,7 @@ public struct SummarizeJobsRequest: WireMessage {
     self.module = module
     self.words = words
     self.only = only
+    self.compareDurations = compareDurations
   }
 
   public init() {}
@@ -840,8 +844,11 @@ public struct JobSummary: WireMessage {
     set { healthBox = newValue.map { Box($0) } }
   }
   private var healthBox: Box<JobHealth>?
+  /// What the job used to take, up to 30 days or twelve runs ago. It is set only if the job has become
+  /// much slower: `usual_duration` is at least twice as long, and at least ten seconds longer.
+  public var formerDuration: TimeSpan?
 
-  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: TimeSpan? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil) {
+  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: TimeSpan? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil, formerDuration: TimeSpan? = nil) {
     self.name = name
     self.module = module
     self.queue = queue
@@ -864,6 +871,7 @@ public struct JobSummary: WireMessage {
     self.scheduleCount = scheduleCount
     self.events = events
     self.atBoot = atBoot
+    self.formerDuration = formerDuration
     self.healthBox = health.map { Box($0) }
   }
 
@@ -941,6 +949,26 @@ public struct UpdateJobRequest: WireMessage {
   public init(job: Job? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
     self.job = job
     self.updateMask = updateMask
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct RenameJobRequest: WireMessage {
+  /// The name or ID of the job.
+  public var job: String = ""
+  /// The new name, which no other job may have.
+  public var newName: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(job: String = "", newName: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.job = job
+    self.newName = newName
     self.expectedVersion = expectedVersion
     self.validateOnly = validateOnly
   }
@@ -2431,6 +2459,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
     if unsafe c.pointee.words.len > 0 { self.words = try unsafe Reading.text(c.pointee.words, "words") }
     if unsafe c.pointee.only.len > 0 { self.only = try unsafe Reading.text(c.pointee.only, "only") }
+    self.compareDurations = unsafe c.pointee.compare_durations != 0
   }
 
   @inline(never)
@@ -2453,6 +2482,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
     if !only.isEmpty {
       unsafe c.pointee.only = Writing.bytes(only)
     }
+    unsafe c.pointee.compare_durations = compareDurations ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2464,6 +2494,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
     writer.field("module", module)
     writer.field("words", words)
     writer.field("only", only)
+    writer.field("compareDurations", compareDurations)
     writer.endObject()
   }
 }
@@ -2586,6 +2617,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
     if unsafe c.pointee.health != nil {
       self.health = try unsafe Reading.message(c.pointee.health, "health")
     }
+    if unsafe c.pointee.former_duration != nil { self.formerDuration = try unsafe Reading.timeout(c.pointee.former_duration, "former_duration") }
   }
 
   @inline(never)
@@ -2647,6 +2679,9 @@ extension JobSummary: @unsafe ProtobufCBacked {
     if let health {
       unsafe c.pointee.health = Writing.message(health)
     }
+    if let formerDuration {
+      unsafe c.pointee.former_duration = Writing.timeout(formerDuration)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2674,6 +2709,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
     writer.field("events", events)
     writer.field("atBoot", atBoot)
     writer.field("health", health)
+    writer.field("formerDuration", formerDuration)
     writer.endObject()
   }
 }
@@ -2938,10 +2974,60 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
   }
 }
 
+extension RenameJobRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RenameJobRequest
+  public static var typeName: String { "carillon.v1.RenameJobRequest" }
+  public static var rules: MessageRules { MessageRules(368) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__rename_job_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.new_name.len > 0 { self.newName = try unsafe Reading.text(c.pointee.new_name, "new_name") }
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__rename_job_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !newName.isEmpty {
+      unsafe c.pointee.new_name = Writing.bytes(newName)
+    }
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("newName", newName)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -2989,7 +3075,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -3031,7 +3117,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -3081,7 +3167,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3173,7 +3259,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3261,7 +3347,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3303,7 +3389,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(374) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -290,7 +290,7 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AbandonExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:abandon", body: "*")],
       since: 10, requestRules: MessageRules(98), responseRules: MessageRules(82))
-    /// Deletes an execution that has ended.
+    /// Deletes an execution that has ended, and those of its ended parts that the caller may delete.
     public static let deleteExecution = Method(
       path: "/carillon.v1.ExecutionService/DeleteExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
@@ -1087,44 +1087,52 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
       since: nil, requestRules: MessageRules(364), responseRules: MessageRules(365))
-    /// Updates a job. A job cannot be renamed.
+    /// Updates a job. To change its name, use RenameJob.
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
       since: 1, requestRules: MessageRules(367), responseRules: MessageRules(347))
+    /// Renames a job. The job keeps its ID, schedules, versions and executions, and the steps that run it
+    /// are changed to the new name. The old name becomes free. The call fails with FAILED_PRECONDITION if
+    /// something that cannot follow the change depends on either name.
+    public static let renameJob = Method(
+      path: "/carillon.v1.JobService/RenameJob", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.RenameJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rename", body: "*")],
+      since: 11, requestRules: MessageRules(368), responseRules: MessageRules(347))
     /// Deletes a job and its schedules. Its finished executions remain until retention deletes them.
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(368), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(369), responseRules: MessageRules(0))
     /// Enables a job, so that its executions can start.
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(369), responseRules: MessageRules(347))
+      since: 1, requestRules: MessageRules(370), responseRules: MessageRules(347))
     /// Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its
     /// running attempts continue.
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(370), responseRules: MessageRules(347))
+      since: 1, requestRules: MessageRules(371), responseRules: MessageRules(347))
     /// Runs a job now, and optionally waits for the result.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(371), responseRules: MessageRules(82))
+      since: 1, requestRules: MessageRules(372), responseRules: MessageRules(82))
     /// Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the
     /// differences without applying them.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(372), responseRules: MessageRules(373))
+      since: 1, requestRules: MessageRules(373), responseRules: MessageRules(374))
     /// Lists the retained versions of a job, newest first, with who changed what.
     public static let listJobVersions = Method(
       path: "/carillon.v1.JobService/ListJobVersions", role: .viewer,
@@ -1144,7 +1152,7 @@ public enum Methods {
       request: "carillon.v1.RollbackJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rollback", body: "*")],
       since: 10, requestRules: MessageRules(353), responseRules: MessageRules(347))
 
-    public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs, listJobVersions, getJobVersion, rollbackJob]
+    public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, renameJob, deleteJob, enableJob, disableJob, executeJob, applyJobs, listJobVersions, getJobVersion, rollbackJob]
   }
 
   /// `carillon.v1.MaintenanceService`
@@ -1158,26 +1166,26 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .backup,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(375), responseRules: MessageRules(376))
+      since: nil, requestRules: MessageRules(376), responseRules: MessageRules(377))
     /// Runs health checks on a node, and streams the findings.
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(380), responseRules: MessageRules(381))
+      since: nil, requestRules: MessageRules(381), responseRules: MessageRules(382))
     /// Temporarily changes the log level of the node that responds.
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(382), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(383), responseRules: MessageRules(0))
     /// Rewrites a node's stored state to free the space of deleted records. The compaction continues even
     /// if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(383), responseRules: MessageRules(384))
+      since: nil, requestRules: MessageRules(384), responseRules: MessageRules(385))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -1191,74 +1199,74 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(386), responseRules: MessageRules(387))
+      since: 1, requestRules: MessageRules(387), responseRules: MessageRules(388))
     /// Returns the status of a bundle, including the offset from which an interrupted upload can resume.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(388), responseRules: MessageRules(385))
+      since: nil, requestRules: MessageRules(389), responseRules: MessageRules(386))
     /// Downloads a bundle in chunks.
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(389), responseRules: MessageRules(390))
+      since: nil, requestRules: MessageRules(390), responseRules: MessageRules(391))
     /// Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and
     /// listeners.
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(397), responseRules: MessageRules(399))
+      since: 1, requestRules: MessageRules(398), responseRules: MessageRules(400))
     /// Returns a module.
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(401), responseRules: MessageRules(391))
+      since: nil, requestRules: MessageRules(402), responseRules: MessageRules(392))
     /// Lists modules.
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(402), responseRules: MessageRules(403))
+      since: nil, requestRules: MessageRules(403), responseRules: MessageRules(404))
     /// Enables a module, so that its jobs can run.
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(404), responseRules: MessageRules(391))
+      since: 1, requestRules: MessageRules(405), responseRules: MessageRules(392))
     /// Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(405), responseRules: MessageRules(391))
+      since: 1, requestRules: MessageRules(406), responseRules: MessageRules(392))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(406), responseRules: MessageRules(391))
+      since: 3, requestRules: MessageRules(407), responseRules: MessageRules(392))
     /// Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(407), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(408), responseRules: MessageRules(0))
     /// Publishes the event of one of a module's routes, with the request body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(411), responseRules: MessageRules(274))
+      since: 9, requestRules: MessageRules(412), responseRules: MessageRules(274))
     /// Checks a manifest and lists its problems, without changing anything.
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(408), responseRules: MessageRules(409))
+      since: nil, requestRules: MessageRules(409), responseRules: MessageRules(410))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -1272,57 +1280,57 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(416), responseRules: MessageRules(412))
+      since: nil, requestRules: MessageRules(417), responseRules: MessageRules(413))
     /// Updates the notification settings. Undelivered notifications, including rejected ones, are retried
     /// immediately, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(417), responseRules: MessageRules(412))
+      since: 9, requestRules: MessageRules(418), responseRules: MessageRules(413))
     /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(418), responseRules: MessageRules(413))
+      since: 9, requestRules: MessageRules(419), responseRules: MessageRules(414))
     /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(419), responseRules: MessageRules(413))
+      since: nil, requestRules: MessageRules(420), responseRules: MessageRules(414))
     /// Lists notification channels.
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(420), responseRules: MessageRules(421))
+      since: nil, requestRules: MessageRules(421), responseRules: MessageRules(422))
     /// Updates a notification channel.
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(422), responseRules: MessageRules(413))
+      since: 9, requestRules: MessageRules(423), responseRules: MessageRules(414))
     /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
     /// created or DiscardNotices is called. So do the later notifications of jobs that still name it.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(423), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(424), responseRules: MessageRules(0))
     /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(425))
+      since: nil, requestRules: MessageRules(425), responseRules: MessageRules(426))
     /// Discards the undelivered notifications of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(426), responseRules: MessageRules(427))
+      since: 9, requestRules: MessageRules(427), responseRules: MessageRules(428))
     /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
     /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
     /// retried.
@@ -1330,21 +1338,21 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(428), responseRules: MessageRules(429))
+      since: nil, requestRules: MessageRules(429), responseRules: MessageRules(430))
     /// Lists the open incidents, newest first. A caller whose roles are limited to some jobs sees only
     /// the incidents that affect those jobs.
     public static let listIncidents = Method(
       path: "/carillon.v1.NoticeService/ListIncidents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListIncidentsRequest", response: "carillon.v1.ListIncidentsResponse", routes: [HTTPRoute(.get, "/api/v1/incidents", body: "")],
-      since: nil, requestRules: MessageRules(432), responseRules: MessageRules(433))
+      since: nil, requestRules: MessageRules(433), responseRules: MessageRules(434))
     /// Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident
     /// are still announced. The incident of a host or of the cluster requires the role everywhere.
     public static let acknowledgeIncident = Method(
       path: "/carillon.v1.NoticeService/AcknowledgeIncident", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeIncidentRequest", response: "carillon.v1.Incident", routes: [HTTPRoute(.post, "/api/v1/incidents:acknowledge", body: "*")],
-      since: 11, requestRules: MessageRules(434), responseRules: MessageRules(430))
+      since: 11, requestRules: MessageRules(435), responseRules: MessageRules(431))
     /// Suppresses the alerts about a job or a host until a given time, replacing any silence that it
     /// already has. Problems that remain when the silence ends are reported then. Silencing a host
     /// requires the role everywhere.
@@ -1352,19 +1360,19 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/CreateSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSilenceRequest", response: "carillon.v1.Silence", routes: [HTTPRoute(.post, "/api/v1/silences", body: "silence")],
-      since: 11, requestRules: MessageRules(435), responseRules: MessageRules(431))
+      since: 11, requestRules: MessageRules(436), responseRules: MessageRules(432))
     /// Lists the silences that have not ended, newest first.
     public static let listSilences = Method(
       path: "/carillon.v1.NoticeService/ListSilences", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSilencesRequest", response: "carillon.v1.ListSilencesResponse", routes: [HTTPRoute(.get, "/api/v1/silences", body: "")],
-      since: nil, requestRules: MessageRules(436), responseRules: MessageRules(437))
+      since: nil, requestRules: MessageRules(437), responseRules: MessageRules(438))
     /// Ends a silence early. Problems that remain are reported immediately.
     public static let deleteSilence = Method(
       path: "/carillon.v1.NoticeService/DeleteSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSilenceRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/silences/{silence}", body: "")],
-      since: 11, requestRules: MessageRules(438), responseRules: MessageRules(0))
+      since: 11, requestRules: MessageRules(439), responseRules: MessageRules(0))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice, listIncidents, acknowledgeIncident, createSilence, listSilences, deleteSilence]
   }
@@ -1378,50 +1386,50 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(440), responseRules: MessageRules(439))
+      since: 9, requestRules: MessageRules(441), responseRules: MessageRules(440))
     /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(441), responseRules: MessageRules(439))
+      since: nil, requestRules: MessageRules(442), responseRules: MessageRules(440))
     /// Lists secrets, without their values.
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(442), responseRules: MessageRules(443))
+      since: nil, requestRules: MessageRules(443), responseRules: MessageRules(444))
     /// Updates a secret's value or its other fields.
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(444), responseRules: MessageRules(439))
+      since: 9, requestRules: MessageRules(445), responseRules: MessageRules(440))
     /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(445), responseRules: MessageRules(446))
+      since: 9, requestRules: MessageRules(446), responseRules: MessageRules(447))
     /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(447), responseRules: MessageRules(448))
+      since: nil, requestRules: MessageRules(448), responseRules: MessageRules(449))
     /// Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(451), responseRules: MessageRules(452))
+      since: 9, requestRules: MessageRules(452), responseRules: MessageRules(453))
     /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
     /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(453), responseRules: MessageRules(454))
+      since: 9, requestRules: MessageRules(454), responseRules: MessageRules(455))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -1435,19 +1443,19 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(458), responseRules: MessageRules(456))
+      since: nil, requestRules: MessageRules(459), responseRules: MessageRules(457))
     /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(459), responseRules: MessageRules(456))
+      since: 1, requestRules: MessageRules(460), responseRules: MessageRules(457))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(460), responseRules: MessageRules(461))
+      since: nil, requestRules: MessageRules(461), responseRules: MessageRules(462))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

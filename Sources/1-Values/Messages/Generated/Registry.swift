@@ -380,6 +380,7 @@ public enum Registry {
     ReleaseResponse.self,
     ReleaseResponse.PossibleRuns.self,
     RemoveMemberRequest.self,
+    RenameJobRequest.self,
     ReplaceMemberRequest.self,
     ReplaceMemberResponse.self,
     ReplayEventsRequest.self,

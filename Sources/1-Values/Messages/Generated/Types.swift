@@ -1049,8 +1049,8 @@ public struct NotifyPolicy: WireMessage {
 
   /// Email addresses and channels to notify when the job is unhealthy.
   public var to: [String] = []
-  /// Send only these kinds of notification. The kind `output` is an exception: if you list nothing else,
-  /// it is sent in addition to the default kinds. Default: all except `output`.
+  /// The kinds of notification to send. To receive the job's output as well as the default notifications,
+  /// list only `output`. Default: all except `output`.
   public var on: [NotifyPolicy.Kind] = []
   /// Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.
   ///

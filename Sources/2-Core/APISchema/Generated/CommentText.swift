@@ -380,6 +380,7 @@ extension Comments {
     carillon.v1.ClusterStatus.held Whether the cluster is held after a restore. No work starts until Release is called.
     carillon.v1.ClusterStatus.idempotency_keys The number of idempotency keys that are stored.
     carillon.v1.ClusterStatus.jobs The number of jobs.
+    carillon.v1.ClusterStatus.last_backup_time When the last backup was taken. It is unset if none has been recorded, and for a caller whose role is limited to some jobs or queues.
     carillon.v1.ClusterStatus.late_p99 The 99th percentile of the delay between the scheduled time of recent runs and the grant of their leases.
     carillon.v1.ClusterStatus.leader The name of the leader. It is empty if no leader is known.
     carillon.v1.ClusterStatus.leader_since_time When the current leader took over.
@@ -909,7 +910,7 @@ extension Comments {
     carillon.v1.ExecutionService.AwaitExecution Waits until an execution has ended, and returns it. At the call's deadline, it returns the execution in its current state.
     carillon.v1.ExecutionService.CancelExecution Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and SIGKILL after its grace period. A flow with cleanup steps ends when they have ended.
     carillon.v1.ExecutionService.CancelExecutions Starts an operation that cancels the selected executions.
-    carillon.v1.ExecutionService.DeleteExecution Deletes an execution that has ended.
+    carillon.v1.ExecutionService.DeleteExecution Deletes an execution that has ended, and those of its ended parts that the caller may delete.
     carillon.v1.ExecutionService.DiscardExecutions Starts an operation that removes executions from the list of dead letters. The executions remain until retention deletes them.
     carillon.v1.ExecutionService.Enqueue Creates an execution of a job.
     carillon.v1.ExecutionService.EnqueueBatch Creates up to 10,000 executions. Either all of them are accepted, or none.
@@ -1363,9 +1364,10 @@ extension Comments {
     carillon.v1.JobService.ListJobDays Returns daily totals of outcomes and durations. They remain available after retention has deleted the executions.
     carillon.v1.JobService.ListJobVersions Lists the retained versions of a job, newest first, with who changed what.
     carillon.v1.JobService.ListJobs Lists jobs.
+    carillon.v1.JobService.RenameJob Renames a job. The job keeps its ID, schedules, versions and executions, and the steps that run it are changed to the new name. The old name becomes free. The call fails with FAILED_PRECONDITION if something that cannot follow the change depends on either name.
     carillon.v1.JobService.RollbackJob Restores the definition and the schedules of an earlier version, as a new version of the job.
     carillon.v1.JobService.SummarizeJobs Returns the health and recent runs of jobs, sorted and counted for an overview.
-    carillon.v1.JobService.UpdateJob Updates a job. A job cannot be renamed.
+    carillon.v1.JobService.UpdateJob Updates a job. To change its name, use RenameJob.
     carillon.v1.JobSummary A job's health and recent history.
     carillon.v1.JobSummary.Run A run that has ended.
     carillon.v1.JobSummary.Run.duration The duration of the last attempt. It is absent if the execution never started.
@@ -1379,6 +1381,7 @@ extension Comments {
     carillon.v1.JobSummary.events The patterns of the events that the job listens to.
     carillon.v1.JobSummary.failing_since The time of the first failure after the last success. It is absent unless the job is failing.
     carillon.v1.JobSummary.failures_in_a_row The number of consecutive runs that have failed.
+    carillon.v1.JobSummary.former_duration What the job used to take, up to 30 days or twelve runs ago. It is set only if the job has become much slower: `usual_duration` is at least twice as long, and at least ten seconds longer.
     carillon.v1.JobSummary.health The job's health.
     carillon.v1.JobSummary.last_failure The most recent execution that ended as FAILED, TIMEOUT or EXPIRED.
     carillon.v1.JobSummary.last_run_time When the job last ran.
@@ -1895,7 +1898,7 @@ extension Comments {
     carillon.v1.NotifyPolicy.after_failures Notify of a failure only when this many runs in a row have failed. Default: 1.
     carillon.v1.NotifyPolicy.ignore_disabled Never notify that the job or one of its schedules has stayed disabled.	In a job file, this field declares that `enabled: false` is permanent.
     carillon.v1.NotifyPolicy.longer_than Notify when an attempt runs longer than this. Default: a limit that is derived from recent runs.	The job is then overdue, and RAN_TOO_LONG is sent.
-    carillon.v1.NotifyPolicy.on Send only these kinds of notification. The kind `output` is an exception: if you list nothing else, it is sent in addition to the default kinds. Default: all except `output`.
+    carillon.v1.NotifyPolicy.on The kinds of notification to send. To receive the job's output as well as the default notifications, list only `output`. Default: all except `output`.
     carillon.v1.NotifyPolicy.once Notify once about each problem, without reminders.
     carillon.v1.NotifyPolicy.remind_every Repeat a notification at this interval while the job stays unhealthy. Default: 24h.
     carillon.v1.NotifyPolicy.start_within Notify when an execution has not started this long after its scheduled time. Default: 15m.	DID_NOT_START is sent.
@@ -2109,6 +2112,10 @@ extension Comments {
     carillon.v1.RemoveMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.RemoveMemberRequest.member The name of the member, or its number, such as `#4`.
     carillon.v1.RemoveMemberRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.RenameJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.RenameJobRequest.job The name or ID of the job.
+    carillon.v1.RenameJobRequest.new_name The new name, which no other job may have.
+    carillon.v1.RenameJobRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.ReplaceMemberRequest.address The address of the new node, if it has not joined yet.
     carillon.v1.ReplaceMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.ReplaceMemberRequest.member The voter to replace, given by name or by number, such as `#4`.
@@ -2531,6 +2538,7 @@ extension Comments {
     carillon.v1.SubscribeResponse.event A matching event.
     carillon.v1.SubscribeResponse.gap A range of events that can no longer be read.
     carillon.v1.SubscribeResponse.mark The stream's current position.
+    carillon.v1.SummarizeJobsRequest.compare_durations If true, `former_duration` is set for the jobs that have become much slower. The node then reads the daily statistics of the jobs in the page.
     carillon.v1.SummarizeJobsRequest.filter A filter expression, as for ListJobs.
     carillon.v1.SummarizeJobsRequest.module Includes only the jobs of the module with this name.
     carillon.v1.SummarizeJobsRequest.only Includes only the jobs in this category: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.

@@ -437,7 +437,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .bar [role=search] { flex: 1 1 140px }
   #search { width: 100% }
   .context { padding-top: 4px }
-  header:not([data-open]) :is(.bar form, .health > .muted, .switches > label, [data-module=""]) {
+  header:not([data-open]) :is(.bar form, .health > .muted, .switches > :is(label, a), [data-module=""]) {
     display: none;
   }
 }

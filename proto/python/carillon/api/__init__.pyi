@@ -3826,6 +3826,7 @@ class ClusterStatus(_Message):
     alert_counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
     warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
     stall_duration: _duration.Duration
+    last_backup_time: _timestamp.Timestamp
     def __init__(_self, *,
         cluster: _b.str | None = ...,
         leader: _b.str | None = ...,
@@ -3858,6 +3859,7 @@ class ClusterStatus(_Message):
         alert_counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
         warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
         stall_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        last_backup_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ListMembersRequest(_Message):
     def __init__(_self
@@ -5299,6 +5301,7 @@ class SummarizeJobsRequest(_Message):
     module: _b.str
     words: _b.str
     only: _b.str
+    compare_durations: _b.bool
     def __init__(_self, *,
         page_size: _b.int | None = ...,
         skip: _b.int | None = ...,
@@ -5307,6 +5310,7 @@ class SummarizeJobsRequest(_Message):
         module: _b.str | None = ...,
         words: _b.str | None = ...,
         only: _b.str | None = ...,
+        compare_durations: _b.bool | None = ...,
     ) -> None: ...
 class SummarizeJobsResponse(_Message):
     jobs: _containers.RepeatedCompositeFieldContainer[_api.JobSummary]
@@ -5354,6 +5358,7 @@ class JobSummary(_Message):
     events: _containers.RepeatedScalarFieldContainer[_b.str]
     at_boot: _b.bool
     health: _api.JobHealth
+    former_duration: _duration.Duration
     def __init__(_self, *,
         name: _b.str | None = ...,
         module: _b.str | None = ...,
@@ -5378,6 +5383,7 @@ class JobSummary(_Message):
         events: _t.Iterable[_b.str] | None = ...,
         at_boot: _b.bool | None = ...,
         health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
+        former_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ListJobDaysRequest(_Message):
     job: _b.str
@@ -5418,6 +5424,17 @@ class UpdateJobRequest(_Message):
     def __init__(_self, *,
         job: _api.Job | _b.dict[_b.str, _t.Any] | None = ...,
         update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class RenameJobRequest(_Message):
+    job: _b.str
+    new_name: _b.str
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        job: _b.str | None = ...,
+        new_name: _b.str | None = ...,
         expected_version: _b.int | None = ...,
         validate_only: _b.bool | None = ...,
     ) -> None: ...
@@ -6912,6 +6929,7 @@ class JobService:
     SummarizeJobs: _Method[SummarizeJobsRequest, SummarizeJobsResponse]
     ListJobDays: _Method[ListJobDaysRequest, ListJobDaysResponse]
     UpdateJob: _Method[UpdateJobRequest, Job]
+    RenameJob: _Method[RenameJobRequest, Job]
     DeleteJob: _Method[DeleteJobRequest, _empty.Empty]
     EnableJob: _Method[EnableJobRequest, Job]
     DisableJob: _Method[DisableJobRequest, Job]

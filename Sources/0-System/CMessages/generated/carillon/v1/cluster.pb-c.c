@@ -1243,7 +1243,7 @@ const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
   (ProtobufCMessageInit) carillon__v1__alert__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[32] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[33] =
 {
   {
     "cluster",
@@ -1629,6 +1629,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "last_backup_time",
+    40,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterStatus, last_backup_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   29,   /* field[29] = alert_counts */
@@ -1644,6 +1656,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   13,   /* field[13] = held */
   26,   /* field[26] = idempotency_keys */
   23,   /* field[23] = jobs */
+  32,   /* field[32] = last_backup_time */
   11,   /* field[11] = late_p99 */
   2,   /* field[2] = leader */
   4,   /* field[4] = leader_since_time */
@@ -1664,10 +1677,11 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   24,   /* field[24] = workers */
   16,   /* field[16] = zones */
 };
-static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 32 }
+  { 40, 32 },
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1677,10 +1691,10 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  32,
+  33,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
-  1,  carillon__v1__cluster_status__number_ranges,
+  2,  carillon__v1__cluster_status__number_ranges,
   (ProtobufCMessageInit) carillon__v1__cluster_status__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

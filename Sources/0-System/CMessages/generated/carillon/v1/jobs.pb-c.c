@@ -163,6 +163,12 @@ void   carillon__v1__update_job_request__init
   static const Carillon__V1__UpdateJobRequest init_value = CARILLON__V1__UPDATE_JOB_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__rename_job_request__init
+                     (Carillon__V1__RenameJobRequest         *message)
+{
+  static const Carillon__V1__RenameJobRequest init_value = CARILLON__V1__RENAME_JOB_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__delete_job_request__init
                      (Carillon__V1__DeleteJobRequest         *message)
 {
@@ -2568,7 +2574,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_jobs_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__list_jobs_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__summarize_jobs_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__summarize_jobs_request__field_descriptors[8] =
 {
   {
     "page_size",
@@ -2654,8 +2660,21 @@ static const ProtobufCFieldDescriptor carillon__v1__summarize_jobs_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "compare_durations",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, compare_durations),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__summarize_jobs_request__field_indices_by_name[] = {
+  7,   /* field[7] = compare_durations */
   2,   /* field[2] = filter */
   4,   /* field[4] = module */
   6,   /* field[6] = only */
@@ -2667,7 +2686,7 @@ static const unsigned carillon__v1__summarize_jobs_request__field_indices_by_nam
 static const ProtobufCIntRange carillon__v1__summarize_jobs_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_request__descriptor =
 {
@@ -2677,7 +2696,7 @@ const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_request__descripto
   "Carillon__V1__SummarizeJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__SummarizeJobsRequest),
-  7,
+  8,
   carillon__v1__summarize_jobs_request__field_descriptors,
   carillon__v1__summarize_jobs_request__field_indices_by_name,
   1,  carillon__v1__summarize_jobs_request__number_ranges,
@@ -2838,7 +2857,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__run__descriptor =
   (ProtobufCMessageInit) carillon__v1__job_summary__run__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[24] =
 {
   {
     "name",
@@ -3116,6 +3135,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "former_duration",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, former_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   21,   /* field[21] = at_boot */
@@ -3125,6 +3156,7 @@ static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   20,   /* field[20] = events */
   6,   /* field[6] = failing_since */
   7,   /* field[7] = failures_in_a_row */
+  23,   /* field[23] = former_duration */
   22,   /* field[22] = health */
   9,   /* field[9] = last_failure */
   15,   /* field[15] = last_run_time */
@@ -3145,7 +3177,7 @@ static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job_summary__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 23 }
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
 {
@@ -3155,7 +3187,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
   "Carillon__V1__JobSummary",
   "carillon.v1",
   sizeof(Carillon__V1__JobSummary),
-  23,
+  24,
   carillon__v1__job_summary__field_descriptors,
   carillon__v1__job_summary__field_indices_by_name,
   1,  carillon__v1__job_summary__number_ranges,
@@ -3455,6 +3487,83 @@ const ProtobufCMessageDescriptor carillon__v1__update_job_request__descriptor =
   carillon__v1__update_job_request__field_indices_by_name,
   1,  carillon__v1__update_job_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__update_job_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__rename_job_request__field_descriptors[4] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RenameJobRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "new_name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RenameJobRequest, new_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RenameJobRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RenameJobRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__rename_job_request__field_indices_by_name[] = {
+  2,   /* field[2] = expected_version */
+  0,   /* field[0] = job */
+  1,   /* field[1] = new_name */
+  3,   /* field[3] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__rename_job_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__rename_job_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RenameJobRequest",
+  "RenameJobRequest",
+  "Carillon__V1__RenameJobRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__RenameJobRequest),
+  4,
+  carillon__v1__rename_job_request__field_descriptors,
+  carillon__v1__rename_job_request__field_indices_by_name,
+  1,  carillon__v1__rename_job_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__rename_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__delete_job_request__live_executions__enum_values_by_number[4] =

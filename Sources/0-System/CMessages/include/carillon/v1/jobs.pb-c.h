@@ -49,6 +49,7 @@ typedef struct Carillon__V1__ListJobDaysRequest Carillon__V1__ListJobDaysRequest
 typedef struct Carillon__V1__ListJobDaysResponse Carillon__V1__ListJobDaysResponse;
 typedef struct Carillon__V1__ListJobDaysResponse__Day Carillon__V1__ListJobDaysResponse__Day;
 typedef struct Carillon__V1__UpdateJobRequest Carillon__V1__UpdateJobRequest;
+typedef struct Carillon__V1__RenameJobRequest Carillon__V1__RenameJobRequest;
 typedef struct Carillon__V1__DeleteJobRequest Carillon__V1__DeleteJobRequest;
 typedef struct Carillon__V1__EnableJobRequest Carillon__V1__EnableJobRequest;
 typedef struct Carillon__V1__DisableJobRequest Carillon__V1__DisableJobRequest;
@@ -461,10 +462,11 @@ struct  Carillon__V1__SummarizeJobsRequest
   ProtobufCBinaryData module;
   ProtobufCBinaryData words;
   ProtobufCBinaryData only;
+  protobuf_c_boolean compare_durations;
 };
 #define CARILLON__V1__SUMMARIZE_JOBS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__summarize_jobs_request__descriptor) \
-    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__SummarizeJobsResponse
@@ -524,10 +526,11 @@ struct  Carillon__V1__JobSummary
   ProtobufCBinaryData *events;
   protobuf_c_boolean at_boot;
   Carillon__V1__JobHealth *health;
+  Google__Protobuf__Duration *former_duration;
 };
 #define CARILLON__V1__JOB_SUMMARY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_summary__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, NULL, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, NULL, 0, 0,NULL, 0, 0,NULL, 0, NULL }
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, NULL, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, NULL, 0, 0,NULL, 0, 0,NULL, 0, NULL, NULL }
 
 
 struct  Carillon__V1__ListJobDaysRequest
@@ -580,6 +583,19 @@ struct  Carillon__V1__UpdateJobRequest
 #define CARILLON__V1__UPDATE_JOB_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__update_job_request__descriptor) \
     , NULL, NULL, 0, 0 }
+
+
+struct  Carillon__V1__RenameJobRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData new_name;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__RENAME_JOB_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__rename_job_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__DeleteJobRequest
@@ -778,6 +794,9 @@ void   carillon__v1__list_job_days_response__init
 /* Carillon__V1__UpdateJobRequest methods */
 void   carillon__v1__update_job_request__init
                      (Carillon__V1__UpdateJobRequest         *message);
+/* Carillon__V1__RenameJobRequest methods */
+void   carillon__v1__rename_job_request__init
+                     (Carillon__V1__RenameJobRequest         *message);
 /* Carillon__V1__DeleteJobRequest methods */
 void   carillon__v1__delete_job_request__init
                      (Carillon__V1__DeleteJobRequest         *message);
@@ -882,6 +901,9 @@ typedef void (*Carillon__V1__ListJobDaysResponse_Closure)
 typedef void (*Carillon__V1__UpdateJobRequest_Closure)
                  (const Carillon__V1__UpdateJobRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__RenameJobRequest_Closure)
+                 (const Carillon__V1__RenameJobRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__DeleteJobRequest_Closure)
                  (const Carillon__V1__DeleteJobRequest *message,
                   void *closure_data);
@@ -940,6 +962,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_request__des
 extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__day__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_job_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__rename_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_job_request__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__delete_job_request__live_executions__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__enable_job_request__descriptor;
