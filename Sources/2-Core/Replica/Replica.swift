@@ -245,6 +245,7 @@ extension Replica {
     if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
     if isLeader {
       if pacing.holdsDefinitions(at: now) { next = min(next, pacing.nextDefinitionsAt) }
+      if leadership.nextEntryAt > now { next = min(next, leadership.nextEntryAt) }
       if leadership.nextGrantsAt > now { next = min(next, leadership.nextGrantsAt) }
     }
     if digests.divergence != nil && !digests.hasStopped { next = min(next, digests.stopsAt) }

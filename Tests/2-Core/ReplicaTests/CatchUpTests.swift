@@ -74,11 +74,29 @@ private struct Lagging {
     #expect(try test.replica(test.leader).raft.base.index > index)
   }
 
-  enum Limit: CaseIterable { case space, entries, silence }
+  @Test func longTransferMakesTheEntriesLargerAndIsNotRestarted() throws {
+    let test = try Lagging { ($0.limits.retainedEntries, $0.limits.batchCommands) = (2, 64) }
+    let index = try test.beginSnapshot(lasting: .seconds(3))
+    for _ in 0..<400 {
+      test.cluster.enqueueWithoutWaiting(test.leader)
+      test.cluster.wait(.milliseconds(5))
+    }
+    test.cluster.wait(.milliseconds(150))
+    let leader = try test.replica(test.leader)
+    #expect(leader.proposals.calls == 0)
+    #expect(leader.raft.base.index <= index)
+    #expect((30...100).contains(leader.raft.last.index.distance(from: index)))
+    test.write(seconds: 1)
+    try test.expectCaughtUp()
+    #expect(try test.replica(test.leader).snapshots.lastID == 1)
+    #expect(try test.replica(test.leader).entryPause == .zero)
+  }
+
+  enum Limit: CaseIterable { case space, silence }
 
   @Test(arguments: Limit.allCases) func stalledReceiverKeepsTheLogUpToALimit(_ limit: Limit) throws
   {
-    let test = try Lagging { if limit == .entries { $0.limits.retainedEntries = 80 } }
+    let test = try Lagging()
     let index = try test.beginSnapshot(lasting: .hours(1))
     if limit == .silence { test.killFollower() }
     test.write(seconds: 2)

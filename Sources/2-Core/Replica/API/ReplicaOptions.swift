@@ -54,9 +54,9 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// The store is flushed after this many bytes of entries have been applied, regardless of what
   /// they changed. Records that are overwritten repeatedly produce a lot of log but little state.
   public var flushLogBytes = ByteCount.mebibytes(256)
-  /// The maximum number of entries that are kept for a member that catches up from a snapshot. It bounds
-  /// the memory for their headers. Their bytes are bounded by `ReplicaInput.spareSpace`.
-  public var retainedEntries = 4_000_000
+  /// When more entries than this are kept for a member that catches up from a snapshot, the leader
+  /// writes fewer and larger ones. See `Replica.entryPause`.
+  public var retainedEntries = 2_000_000
   /// The store is flushed after this many entries have been applied. Together with `tailEntries`,
   /// this bounds the length of the log, which the header ring must cover.
   public var flushEntries: UInt64 = 65_536

@@ -103,6 +103,8 @@ extension Replica {
       let lane = proposals.nextLane(
         limits, now: now, holdsDefinitions: pacing.holdsDefinitions(at: now))
     {
+      let isPausing = now < leadership.nextEntryAt
+      if isPausing, proposals[lane].batches.count == 1 { return }
       let hasDefinitions = proposals[lane].batches[0].definitions > 0
       let stamp = stampTime()
       let payload = proposals[lane].stampFirst(
@@ -117,6 +119,7 @@ extension Replica {
       // Raft rejects proposals during a leadership transfer, and while too much is uncommitted.
       guard proposals.proposed.count > before else { return }
       proposals.lastStamp = stamp
+      if !isPausing { leadership.nextEntryAt = now + entryPause }
       if leadership.reading != nil { leadership.followsOutage = false }
       if hasDefinitions { pacing.definitionsProposed(at: now) }
     }

@@ -79,9 +79,7 @@ extension Replica {
 
   private func keeps(_ catchUp: CatchUp, _ peer: PeerStatus) -> Bool {
     let (bytes, entries) = (missingBytes(catchUp), machine.index.distance(from: catchUp.index))
-    guard catchUp.index >= raft.base.index, bytes <= space.spare.rawValue,
-      entries <= limits.retainedEntries
-    else { return false }
+    guard catchUp.index >= raft.base.index, bytes <= space.spare.rawValue else { return false }
     // From here on, the usual tail of the log is enough.
     if peer.replication == .replicate, entries <= tail.entries / 2, bytes <= tail.bytes / 2 {
       return false
@@ -91,6 +89,15 @@ extension Replica {
     let minimum = peer.replication == .snapshot ? limits.progressTimeout : .zero
     return peer.isAlive
       || silence <= min(max(now - catchUp.since - silence, minimum), CatchUp.maxSilence)
+  }
+
+  /// How long the leader collects commands for its next entry. Each kept entry costs memory, however few
+  /// commands it holds. The pause grows with their number, which therefore grows only with the square root
+  /// of the catch-up's duration.
+  var entryPause: TimeSpan {
+    let kept = leadership.catchUps.reduce(0) { max($0, machine.index.distance(from: $1.index)) }
+    guard kept > limits.retainedEntries else { return .zero }
+    return .microseconds(Int64((kept - limits.retainedEntries) * 2_000 / limits.retainedEntries))
   }
 
   /// Limits one compaction after a long catch-up. The log's thread syncs nothing while it deletes

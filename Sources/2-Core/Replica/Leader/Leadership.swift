@@ -69,6 +69,8 @@ struct Leadership: Sendable {
   // Members.
   var membership: MembershipWork?
   var catchUps: [CatchUp] = []
+  /// Until this time, only full batches are proposed. See `Replica.entryPause`.
+  var nextEntryAt = Monotonic.zero
   /// The member records that needed no change under the configuration at this index. They are
   /// remembered so that they are not checked again in every turn.
   var keptRecords: (index: LogIndex, records: [MemberRecord])?
