@@ -40,8 +40,9 @@ public struct ServerOptions: Sendable {
   /// How long open calls may continue after the final GOAWAY of a drain.
   public var drainGrace = TimeSpan.seconds(30)
   /// The maximum number of open connections. Beyond it, the connection that has been idle the
-  /// longest is closed. If none is idle, the new connection is rejected.
-  public var maxConnections = 10_000
+  /// longest is closed. If none is idle, the new connection is rejected. Every worker keeps a
+  /// call open on every node, so this must be well above the default limit of 10,000 workers.
+  public var maxConnections = 30_000
 
   public init() {}
 }

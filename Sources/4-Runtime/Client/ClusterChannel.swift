@@ -120,11 +120,10 @@ public final class ClusterChannel {
     if preferred == index { preferred = next(after: index) }
   }
 
-  /// Avoids an address at which a response is overdue, until it responds on a new connection. A load
-  /// balancer may send that connection to another node.
+  /// Avoids an address at which a response is overdue, until it responds to a check.
   public func suspect(_ index: Int) {
     avoid(index)
-    watch?.recheck(index)
+    watch?.recheck(index, mayKeepConnection: true)
   }
 
   /// Ends all open calls and closes the channel permanently.

@@ -11,6 +11,7 @@ final class MemberWatch {
     var number = 0
     var tag = ""
     var nextTime = Monotonic.zero
+    var isOnUsedConnection = false
   }
 
   /// How long a node may take to respond. It responds from memory, however slow its disk is.
@@ -57,14 +58,20 @@ final class MemberWatch {
     channel.updatePreferred()
   }
 
-  /// Checks an address again, on a new connection.
-  func recheck(_ index: Int) {
+  /// Checks an address again, on a new connection, which a load balancer may send to another node.
+  ///
+  /// - Parameter mayKeepConnection: whether to try the current connection first if calls can go to another
+  ///   node meanwhile. A slow leader makes all workers time out at once, and their TLS handshakes would
+  ///   slow it down further.
+  func recheck(_ index: Int, mayKeepConnection: Bool = false) {
     guard channel.book.states[index] != .vacant else { return }
     forget(index)
     channel.book.record(.unavailable, from: index)
     channel.updatePreferred()
-    channel.connection(index).renew()
+    let keepsConnection = mayKeepConnection && channel.book.states.contains(.healthy)
+    if !keepsConnection { channel.connection(index).renew() }
     start(index)
+    checks[index]?.isOnUsedConnection = keepsConnection
   }
 
   private func start(_ index: Int) {
@@ -83,13 +90,16 @@ final class MemberWatch {
         if self?.checks[index]?.number == number { self?.ended(reply, index, tag, began) }
       }
     }
-    checks[index] = Check(call: call, number: number, nextTime: .distantFuture)
+    checks[index] = Check(
+      call: call, number: number, nextTime: .distantFuture, isOnUsedConnection: !tag.isEmpty)
   }
 
   private func ended(_ reply: Reply, _ index: Int, _ tag: String, _ began: Monotonic) {
     let code = reply.status.code
     // The connection may be stuck or busy with a download while the node is healthy.
-    if code == .deadlineExceeded, !tag.isEmpty { return recheck(index) }
+    if code == .deadlineExceeded, checks[index]?.isOnUsedConnection == true {
+      return recheck(index)
+    }
     if code == .ok, let response = try? Endpoints(decoding: reply.message) {
       channel.book.record(response, from: index)
       // A node with too many waiting calls responds at once.

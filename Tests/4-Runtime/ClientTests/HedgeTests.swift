@@ -110,7 +110,7 @@ import Units
     try await group.shutdownGracefully()
   }
 
-  private static func listen(
+  static func listen(
     _ count: Int, _ box: NIOLoopBound<Nodes>, router: @escaping @Sendable (Int, Nodes) -> Router
   ) async throws {
     let loop = box.eventLoop
@@ -153,7 +153,7 @@ import Units
     }.get()
   }
 
-  private static func close(_ box: NIOLoopBound<Nodes>) async throws {
+  static func close(_ box: NIOLoopBound<Nodes>) async throws {
     let loop = box.eventLoop
     try await loop.flatSubmit {
       box.value.channel?.close()
