@@ -230,16 +230,12 @@ final class WorkStream {
     let known = try ServiceContext.session(hello.session)
     // The read is linearizable, so that a session that has just been lost does not appear to be
     // open.
-    let get = Query(.getWorker, GetWorkerRequest(worker: known.text).encoded())
-    node.query(get, for: nil) { [self] answer in
+    node.query(Query(.barrier, []), for: nil) { [self] answer in
       guard !isOver else { return }
       switch answer.result {
-      case .failure(let failure) where failure.reason == .notFound: open(hello)
       case .failure(let failure): finish(failure)
-      case .success(let bytes):
-        // Another worker's name may equal the ID of the lost session.
-        let isKnown = (try? Worker(decoding: bytes))?.id == known.text
-        guard isKnown else { return open(hello) }
+      case .success:
+        guard node.hasSession(known) else { return open(hello) }
         do throws(Failure) { try context.checkOwner(of: known, call) } catch {
           return finish(error)
         }

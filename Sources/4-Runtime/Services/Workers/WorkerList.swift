@@ -52,8 +52,9 @@ struct WorkerList {
       guard case .success(let bytes) = reply, let known = try? ListWorkersResponse(decoding: bytes)
       else { return completion(list) }
       var list = list
+      let byID = Dictionary(known.workers.map { ($0.id, $0) }) { first, _ in first }
       for index in list.workers.indices {
-        let worker = known.workers.first { $0.id == list.workers[index].id }
+        let worker = byID[list.workers[index].id]
         list.workers[index].seenTime = worker?.seenTime
         list.workers[index].problem = worker?.problem ?? ""
       }
@@ -64,12 +65,13 @@ struct WorkerList {
   private func withSeenTimes(_ list: ListWorkersResponse) -> ListWorkersResponse {
     var list = list
     let now = node.wallClock
-    let idle = node.silentWorkers + node.idleWorkers
+    let idle = Dictionary((node.silentWorkers + node.idleWorkers).map { ($0.session, $0.span) }) {
+      first, _ in first
+    }
     for index in list.workers.indices {
-      list.workers[index].seenTime =
-        idle.first { $0.session.text == list.workers[index].id }.map { now - $0.span }
-      list.workers[index].problem =
-        RecordID(text: list.workers[index].id).flatMap { node.workerProblems[$0] } ?? ""
+      let id = RecordID(text: list.workers[index].id)
+      list.workers[index].seenTime = id.flatMap { idle[$0] }.map { now - $0 }
+      list.workers[index].problem = id.flatMap { node.workerProblems[$0] } ?? ""
     }
     return list
   }

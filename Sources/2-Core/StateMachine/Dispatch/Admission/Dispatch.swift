@@ -30,7 +30,11 @@ extension StateMachine {
     free.update(sessions, access)
     guard free.room > 0, Admission.waitReason(ofAllIn: self) == nil else { return [] }
     var demanding: [Int32] = []
+    free.placements.validate(for: self)
     for kind in jobs.ready.demanding {
+      // A fleet run has a kind for each host, and thousands of them may wait for their busy hosts.
+      let only = free.placements.onlySession(for: kind, serial: jobs.ready[kind: kind].serial)
+      if let only, free.members[only].room <= 0 { continue }
       let queue = jobs.ready[kind: kind].name.queue
       let reason = Admission.waitReason(
         ofQueue: queue, in: queues, ignoresWindows: jobs.ready[kind: kind].name.ignoresWindows)

@@ -24,6 +24,7 @@ public struct PlacementCache: Sendable {
     var serial: UInt64 = 0
     var preferred = Rotation()
     var others = Rotation()
+    var only: Int?
   }
 
   /// The entries, indexed by the kind's slot.
@@ -32,8 +33,8 @@ public struct PlacementCache: Sendable {
 
   public init() {}
 
-  /// Brings a kind's entry up to date, and returns whether any session can run that kind.
-  mutating func prepare(_ kind: Int32, in machine: StateMachine) -> Bool {
+  /// Empties the cache if the sessions have changed. Call this at the start of each round.
+  mutating func validate(for machine: StateMachine) {
     // Stand-ins also depend on the workers' rights, and on which hosts are listed.
     let hasStandIns = !machine.hosts.added.all.isEmpty
     let state = (
@@ -41,6 +42,15 @@ public struct PlacementCache: Sendable {
       hasStandIns ? machine.hosts.soonestExpiry : nil
     )
     if validFor != state { (entries, validFor) = ([], state) }
+  }
+
+  /// Returns the index of a session if it is known to be the only one that can run the kind.
+  func onlySession(for kind: Int32, serial: UInt64) -> Int? {
+    kind < entries.count && entries[Int(kind)].serial == serial ? entries[Int(kind)].only : nil
+  }
+
+  /// Brings a kind's entry up to date, and returns whether any session can run that kind.
+  mutating func prepare(_ kind: Int32, in machine: StateMachine) -> Bool {
     while entries.count <= kind { entries.append(Entry()) }
     let serial = machine.jobs.ready[kind: kind].serial
     if entries[Int(kind)].serial != serial {
@@ -54,10 +64,13 @@ public struct PlacementCache: Sendable {
           entry.others.indexes.append(index)
         }
       }
-      if hasStandIns { Self.addServers(of: name, to: &entry, in: machine) }
+      if !machine.hosts.added.all.isEmpty { Self.addServers(of: name, to: &entry, in: machine) }
       // These kinds are short-lived, so the first session would otherwise get all their work.
       if name.ignoresWindows, name.requirements == nil {
         entry.others.position = Int(serial % UInt64(max(1, entry.others.indexes.count)))
+      }
+      if entry.preferred.indexes.count + entry.others.indexes.count == 1 {
+        entry.only = entry.preferred.indexes.first ?? entry.others.indexes.first
       }
       entries[Int(kind)] = entry
     }

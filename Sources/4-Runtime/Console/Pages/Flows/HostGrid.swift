@@ -19,7 +19,7 @@ struct HostGrid {
 
   var html: HTML {
     let phase = FlowNode.Phase(rawValue: input["show"].uppercased())
-    let chosen = nodes.filter { phase == nil || $0.phase == phase }
+    let chosen = phase == nil ? nodes : nodes.filter { $0.phase == phase }
     let parts = stride(from: 0, to: chosen.count, by: Self.maxCells)
     let first = parts.first { String($0) == input["from"] } ?? 0
     let (isLarge, wantsNames) = (chosen.count > Self.maxNamedCells, !input["names"].isEmpty)
@@ -51,8 +51,9 @@ struct HostGrid {
     var tabs: [(label: HTML, target: Link, isCurrent: Bool)] = [
       ("All \(HTML.muted(.text(nodes.count.grouped)))", page, current == nil)
     ]
+    let phases = nodes.map(\.phase)
     for phase in FlowNode.Phase.allCases {
-      let count = nodes.count { $0.phase == phase }
+      let count = phases.count { $0 == phase }
       guard count > 0 || phase == current else { continue }
       let label: HTML = "\(Badge.html(phase.rawValue, phase.look)) \(count.grouped)"
       tabs.append((label, page.with("show", phase.rawValue.lowercased()), phase == current))

@@ -79,8 +79,9 @@ struct RunTimeline {
         waves.count == 1
         ? "\(first.noun)s \((indexes[0] + 1).grouped)–\((indexes[indexes.count - 1] + 1).grouped)"
         : first.wave == last.wave ? .text(first.waveName) : "Waves \(first.wave)–\(last.wave)"
+      let phases = members.map(\.phase)
       let state = FlowNode.Phase.allCases.compactMap { phase -> String? in
-        let count = members.count { $0.phase == phase }
+        let count = phases.count { $0 == phase }
         return count == 0 ? nil : "\(count.grouped) \(DisplayName.of(phase.rawValue).lowercased())"
       }
       let lanes = Self.split(members.compactMap(bar), into: Self.maxLanes)
