@@ -326,8 +326,7 @@ add(
       "bench",
       [
         "Files", "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages",
-        "Raft",
-        "Carillon", "StateMachine", "SystemClock", "Units", arguments,
+        "Raft", "Carillon", "StateMachine", "SystemClock", "Units", "Worker", arguments, logging,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
     program("failover", ["FaultLab", "Units", arguments]),

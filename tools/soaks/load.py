@@ -81,7 +81,7 @@ class Nodes:
 
     def launch(self, name: str, **options: object) -> subprocess.Popen:
         """Starts a command of bench. An option that is True is a flag."""
-        if name == "fill":
+        if name in ("fill", "hosts"):
             options["endpoint"] = self.endpoints
         else:
             options |= {"endpoints": self.endpoints, "pids": ",".join(self.pids)}

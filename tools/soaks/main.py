@@ -11,6 +11,7 @@ from typing import NoReturn
 
 import backlog
 import failover
+import hosts
 import level
 import replace
 import rest_flood
@@ -23,6 +24,7 @@ from report import Report
 RUNS = {
     "level": level,
     "workers": workers,
+    "hosts": hosts,
     "backlog": backlog,
     "starved": starved,
     "failover": failover,

@@ -27,6 +27,7 @@ struct FillCommand: AsyncParsableCommand {
   @Option(help: "Number of executions.") var executions = 100_000
   @Option(help: "Payload size in bytes (at least 2).") var payload = 256
   @Option(help: "Number of concurrent batches.") var clients = 8
+  @Option(help: "Enqueue executions of this existing job instead, which may run.") var job: String?
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
@@ -47,15 +48,17 @@ struct FillCommand: AsyncParsableCommand {
       to: addresses, options: try clientFlags.options(),
       on: MultiThreadedEventLoopGroup.singleton.any())
     var random = SystemRandomNumberGenerator()
-    let job = "fill-\(RecordID(random.next() >> 8).text.lowercased())"
-    _ = try await client.unary(
-      Methods.JobService.createJob.path,
-      CreateJobRequest(job: Job(name: job, handler: "none", queue: FillCommand.queue)).encoded(),
-      keyed())
-    _ = try await client.unary(
-      Methods.QueueService.pauseQueue.path,
-      PauseQueueRequest(queue: FillCommand.queue, note: "paused by bench fill").encoded(),
-      keyed())
+    let job = self.job ?? "fill-\(RecordID(random.next() >> 8).text.lowercased())"
+    if self.job == nil {
+      _ = try await client.unary(
+        Methods.JobService.createJob.path,
+        CreateJobRequest(job: Job(name: job, handler: "none", queue: FillCommand.queue)).encoded(),
+        keyed())
+      _ = try await client.unary(
+        Methods.QueueService.pauseQueue.path,
+        PauseQueueRequest(queue: FillCommand.queue, note: "paused by bench fill").encoded(),
+        keyed())
+    }
     let began = ContinuousClock.now
     try await withThrowingTaskGroup(of: Void.self) { group in
       var left = executions

@@ -11,7 +11,7 @@ struct BenchCommand: AsyncParsableCommand {
       ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
       ListsCommand.self, EventsCommand.self, MaskingCommand.self, PlacementCommand.self,
       LimitsCommand.self, KeysCommand.self, OverloadCommand.self,
-      WorkerCommand.self, HandlersCommand.self, PacedCommand.self,
+      WorkerCommand.self, HandlersCommand.self, PacedCommand.self, HostsCommand.self,
     ],
     defaultSubcommand: LoadCommand.self)
 

@@ -34,9 +34,10 @@ package final class InProcessLoop {
   private var knownCapabilities: Capabilities?
   private var onFinish: ((Failure?) -> Void)?
 
+  /// - Parameter executor: runs the handlers. By default the worker has its own threads for them.
   package init(
     _ hello: Hello, handlers: [String: InProcessAttempt.Handler], channel: ClusterChannel,
-    logger: Logger
+    logger: Logger, executor: (any TaskExecutor)? = nil
   ) {
     self.hello = hello
     self.handlers = handlers
@@ -49,7 +50,8 @@ package final class InProcessLoop {
     server = ServerLink(channel, hasSpans: false)
     requests = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)
     supervisor = TaskSupervisor(
-      eventLoop: channel.turn.eventLoop, capacity: settings.capacity, host: hello.labels.hostLabel)
+      eventLoop: channel.turn.eventLoop, capacity: settings.capacity, host: hello.labels.hostLabel,
+      executor: executor)
     self.hello.handlers = handlers.keys.sorted().map { HandlerName(name: $0) }
     self.hello.host = HostFiles.hostName
     self.hello.process = UInt32(HostFiles.processID)

@@ -32,17 +32,17 @@ final class TaskSupervisor {
 
   private let eventLoop: any EventLoop
   private let host: String
-  private let threads: HandlerThreads
+  private let threads: any TaskExecutor
   private let writers = Writers()
   private var running: [UInt64: Running] = [:]
   private var leaseEnd = Monotonic.zero
   private var abandoned = 0
   var onInput: ((WorkerInput) -> Void)?
 
-  init(eventLoop: any EventLoop, capacity: Int, host: String) {
+  init(eventLoop: any EventLoop, capacity: Int, host: String, executor: (any TaskExecutor)? = nil) {
     self.host = host
     self.eventLoop = eventLoop
-    threads = HandlerThreads(maxThreads: capacity + Self.maxAbandoned)
+    threads = executor ?? HandlerThreads(maxThreads: capacity + Self.maxAbandoned)
   }
 
   var blockedSlots: Int { max(0, abandoned - Self.maxAbandoned) }
