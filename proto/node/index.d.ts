@@ -174,7 +174,7 @@ export interface Delivery<Payload = any> {
 
 export interface ConsumerRunnerOptions extends ServiceOptions {
   handlers?: Record<string, (delivery: Delivery) => unknown>;
-  /** How long one delivery is extended. The default is an hour. */
+  /** How long a handler may take before it is interrupted and its delivery fails. The default is an hour. */
   maxTime?: Duration;
 }
 

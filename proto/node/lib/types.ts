@@ -51,4 +51,6 @@ export interface Held {
   interval: number;
   extendTime: number;
   isAborted: boolean;
+  /** A delivery of the same event that arrived after the handler was interrupted. */
+  redelivery?: api.Delivery;
 }

@@ -14,7 +14,8 @@ const { Session } = require("../lib/work/session");
 class Fixture {
   now = 0;
   posted = [];
-  attempts = new Attempts((message) => this.posted.push(message), () => {});
+  warnings = [];
+  attempts = new Attempts((message) => this.posted.push(message), (text) => this.warnings.push(text));
   session = new Session({ capacity: 3 }, this.attempts);
 
   constructor(lease = {}) {
@@ -67,6 +68,23 @@ test("a lease lasts from when its heartbeat was sent, plus the job's time withou
   worker.receive({ beat: { confirmedSequence: sequence } });
   assert.deepEqual(worker.reports(44), []);
   assert.deepEqual([...worker.reports(45), ...worker.reports(46)], ["2 NOT_STARTED", "1 LEASE_LOST"]);
+});
+
+test("a waiting completion is logged once, and fails for good before its handler could run again", () => {
+  const error = { code: 8, reason: "QUEUE_FULL", message: "full", retryAfter: 1 };
+  for (const [machineVersion, stops, fails] of [[10, false, true], [11, false, false], [11, true, true]]) {
+    const worker = new Fixture({ timeout: 20 });
+    worker.receive({ beat: { machineVersion } });
+    worker.finish("1");
+    for (const time of [1, 15]) {
+      const { sequence } = worker.sent(time).find((one) => one.complete);
+      worker.receive({ results: { results: [{ sequence, error }] } });
+    }
+    assert.equal(worker.warnings.filter((text) => text.includes("has to wait")).length, 1);
+    if (stops) worker.session.stop(0, 15);
+    const { fail } = worker.sent(16).find((one) => (one.complete ?? one.fail)?.token === "1");
+    assert.deepEqual(fail && [fail.reason, fail.final], fails ? ["QUEUE_FULL", true] : undefined);
+  }
 });
 
 test("a report that closes the stream fails only its own attempt", () => {

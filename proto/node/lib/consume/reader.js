@@ -14,6 +14,8 @@ const EXTEND_SECONDS = 7;
 /** The time that interrupted handlers and the last calls get. */
 const GOODBYE_SECONDS = 3;
 const MAX_BATCH = 256;
+/** This many handlers may keep running after `maxTime`. Each further one occupies a slot. */
+const MAX_ABANDONED = 64;
 
 /** Fetches one consumer's deliveries, extends them while their handlers run, and reports on them. */
 class Reader {
@@ -21,6 +23,8 @@ class Reader {
   #held = new Set();
   /** Those with running handlers, by offset. @type {Map<number, Held>} */
   #running = new Map();
+  /** The keys of the handlers that are no longer awaited. @type {Set<string>} */
+  #abandoned = new Set();
   #stopTime = Infinity;
   #fetching = new AbortController();
   #wake = () => {};
@@ -38,7 +42,8 @@ class Reader {
     const options = { poll: POLL_SECONDS + 3, isRaw: true, signal: this.#fetching.signal };
     setInterval(() => this.#tick(), TICK_SECONDS * 1000).unref();
     while (this.#stopTime === Infinity) {
-      const count = Math.min(this.limits.concurrency - this.#held.size, MAX_BATCH);
+      const usedSlots = this.#held.size + Math.max(0, this.#abandoned.size - MAX_ABANDONED);
+      const count = Math.min(this.limits.concurrency - usedSlots, MAX_BATCH);
       if (count <= 0 || link.isBlocked) {
         await new Promise((resolve) => (this.#wake = () => resolve(undefined)));
         continue;
@@ -63,26 +68,34 @@ class Reader {
     while (this.#held.size > 0 && now() < this.#stopTime + GOODBYE_SECONDS) await sleep(TICK_SECONDS);
   }
 
-  /** @param {number} offset @param {api.RejectRequestInput} [rejection] */
-  finished(offset, rejection) {
+  /** @param {number} offset @param {string} key @param {api.RejectRequestInput} [rejection] */
+  finished(offset, key, rejection) {
+    this.#abandoned.delete(key);
     const held = this.#running.get(offset);
-    if (!held) return;
+    if (held?.key !== key) return;
     if (!rejection) void this.#report(held, "Acknowledge");
-    else if (now() >= this.#stopTime && !rejection.final) void this.#report(held, "ReleaseDeliveries");
+    else if (held.redelivery) {
+      this.#held.delete(held);
+      this.#running.delete(offset);
+      this.#receive(held.redelivery, held.extendTime);
+    } else if (now() >= this.#stopTime && !rejection.final) void this.#report(held, "ReleaseDeliveries");
     else void this.#report(held, "Reject", rejection);
   }
 
-  /** @param {api.Delivery} delivery */
-  #receive({ event, token, count, acknowledgeTimeout }) {
+  /** @param {api.Delivery} delivery @param {number} [extendTime] Given if the delivery has been waiting. */
+  #receive(delivery, extendTime) {
+    const { event, token, count, acknowledgeTimeout } = delivery;
     if (!event) return;
     const { consumer } = this;
     // A cluster that cannot extend deliveries does not send their timeout.
     const interval = (acknowledgeTimeout || Infinity) / 3;
-    const renewal = { mark: { offset: event.offset, token }, interval, extendTime: now() + interval };
+    const renewal = { mark: { offset: event.offset, token }, interval, extendTime: extendTime ?? now() + interval };
     // After an outage, an event can arrive again. The handler that is still running then answers for it.
     const running = this.#running.get(event.offset);
+    // An interrupted handler probably fails because of the interruption, so only its success counts.
+    if (running?.isAborted) running.redelivery = delivery;
     if (running) return void Object.assign(running, renewal);
-    const [key, claim] = [`${consumer} ${event.offset}`, makeClaim()];
+    const [key, claim] = [`${consumer} ${event.offset} ${token}`, makeClaim()];
     const held = { ...renewal, key, claim, startTime: now(), isAborted: false };
     this.#held.add(held);
     this.#running.set(event.offset, held);
@@ -94,14 +107,22 @@ class Reader {
     for (const held of this.#running.values()) {
       if (this.link.isBlocked && take(held.claim)) void this.#report(held, "ReleaseDeliveries");
       else if (now() >= this.#stopTime) this.#abort(held, "the runner is stopping");
+      else if (held.isAborted && now() >= held.startTime + this.limits.maxTime + GOODBYE_SECONDS) this.#abandon(held);
       else if (now() >= held.startTime + this.limits.maxTime) {
-        held.extendTime = Infinity;
         this.#abort(held, `it has taken longer than maxTime (${this.limits.maxTime} s)`);
       }
     }
     const due = [...this.#held].filter((held) => now() >= held.extendTime);
     while (due.length > 0) void this.#extend(due.splice(0, MAX_BATCH));
     this.#wake();
+  }
+
+  /** Frees the slot of a handler that may never return. @param {Held} held */
+  #abandon(held) {
+    const reason = `the handler ignored its signal and is still running after maxTime (${this.limits.maxTime} s)`;
+    this.link.caller.warn(`consumer ${this.consumer} failed at offset ${held.mark.offset}: ${reason}`);
+    this.finished(held.mark.offset, held.key, { reason });
+    if (!take(held.claim)) this.#abandoned.add(held.key);
   }
 
   /** @param {Held[]} due */

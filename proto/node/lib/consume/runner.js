@@ -40,7 +40,7 @@ class ConsumerRunner extends Service {
   }
 
   /** @param {Deliver} message @param {Caller} caller @param {AbortSignal} signal */
-  async #process({ consumer, count, event: raw }, caller, signal) {
+  async #process({ key, consumer, count, event: raw }, caller, signal) {
     const { name, id, offset, time = new Date(0), source, replayed, headers } = raw;
     let rejection;
     try {
@@ -53,7 +53,7 @@ class ConsumerRunner extends Service {
       if (error instanceof Reject) Object.assign(rejection, { delay: error.delay, final: error.final });
       else if (!signal.aborted) caller.warn(`consumer ${consumer} failed at event ${id}: ${details}`);
     }
-    this.post({ kind: "end", consumer, offset, rejection });
+    this.post({ kind: "end", consumer, offset, key, rejection });
   }
 }
 

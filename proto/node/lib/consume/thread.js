@@ -17,10 +17,10 @@ async function run() {
   await Promise.all(runs);
 }
 
-link.port.on("message", ({ kind, seconds, consumer, offset, rejection }) => {
+link.port.on("message", ({ kind, seconds, consumer, offset, key, rejection }) => {
   for (const reader of readers) {
     if (kind === "stop") reader.stop(seconds);
-    if (kind === "end" && reader.consumer === consumer) reader.finished(offset, rejection);
+    if (kind === "end" && reader.consumer === consumer) reader.finished(offset, key, rejection);
   }
 });
 void link.exitAfter(run());

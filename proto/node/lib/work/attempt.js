@@ -1,5 +1,6 @@
 "use strict";
 /** @import * as api from "../../api" */
+/** @import { CarillonError } from "../errors" */
 /** @import { Report } from "../types" */
 const { makeClaim } = require("../claim");
 const { Log } = require("./log");
@@ -22,6 +23,8 @@ class Attempt {
    */
   change;
   retryTime = Infinity;
+  /** The limit, such as a full queue, that `change` is waiting for. @type {CarillonError | undefined} */
+  rejection;
   #hasSentProgress = false;
 
   /** @param {api.Lease} lease @param {number} now */

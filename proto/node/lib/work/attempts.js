@@ -8,6 +8,8 @@ const { failure, isLeaseOver, isTemporary, reduced } = require("./reports");
 /** This many handlers may keep running after their attempts have ended. Each further one occupies a slot. */
 const MAX_ABANDONED = 64;
 const MAX_UNANSWERED = 1024;
+/** From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected. */
+const WAITING_REPORTS_VERSION = 11;
 
 /** Takes each attempt from its start to the answer to its report. It has no clock and does no I/O. */
 class Attempts {
@@ -18,6 +20,7 @@ class Attempts {
   /** The attempts that have a change to send. @type {Set<Attempt>} */
   outbox = new Set();
   sequence = 0;
+  machineVersion = 0;
   /** @type {Map<number, Attempt>} */
   #unanswered = new Map();
   /** An attempt occupies a slot until its handler has returned and its log is sent. */
@@ -93,8 +96,8 @@ class Attempts {
     if (attempt.change) this.outbox.add(attempt);
   }
 
-  /** @param {number} now */
-  tick(now) {
+  /** @param {number} now @param {boolean} isLeaving Whether the worker's drain time is over. */
+  tick(now, isLeaving) {
     for (const attempt of this.running.values()) {
       if (!attempt.stop || now < attempt.abandonTime) continue;
       this.#abandoned.add(attempt.id.token);
@@ -105,24 +108,52 @@ class Attempts {
       this.#conclude(attempt, attempt.stop, now);
     }
     for (const attempt of this.held.values()) {
-      if (now >= attempt.retryTime) this.resend(attempt);
+      if (this.#mustStopWaiting(attempt, now, isLeaving)) this.#settle(attempt, attempt.rejection, now);
+      else if (now >= attempt.retryTime) this.resend(attempt);
       this.#advance(attempt);
     }
+  }
+
+  /**
+   * Whether a finished handler would run again if its rejected change waited any longer.
+   * @param {Attempt} attempt @param {number} now @param {boolean} isLeaving
+   */
+  #mustStopWaiting({ rejection, retryTime, end, change, lease, startTime }, now, isLeaving) {
+    if (!rejection || retryTime === Infinity || !end || change?.fail) return false;
+    if (isLeaving) return true;
+    if (change?.complete && this.machineVersion >= WAITING_REPORTS_VERSION) return false;
+    // A failure that arrives after the timeout counts as a timeout, which is retried.
+    const timeout = lease.timeout || Infinity;
+    return now >= startTime + timeout - Math.min(timeout / 5, 5);
   }
 
   /** @param {number} sequence @param {CarillonError | undefined} error @param {number} now */
   answered(sequence, error, now) {
     const attempt = this.#unanswered.get(sequence);
     if (!attempt?.change) return;
-    const { log, progress } = attempt.change;
+    const { log, complete } = attempt.change;
     if (error && isLeaseOver(error)) return this.drop(attempt, now);
     // A cluster with full disks accepts final reports but not logs.
     if (error && isTemporary(error) && !(log && error.reason === "DISK_FULL")) {
       attempt.retryTime = now + (error.retryAfter || 0.2);
-      return;
-    }
+      // After any other error, the change may have taken effect.
+      const rejection = error.code === "RESOURCE_EXHAUSTED" ? error : undefined;
+      if (rejection && complete && !attempt.rejection) {
+        this.warn(`the report of execution ${attempt.id.execution} has to wait: ${error.message}`);
+      }
+      attempt.rejection = rejection;
+    } else this.#settle(attempt, error, now);
+  }
+
+  /**
+   * Continues after the attempt's change was accepted, or rejected for good.
+   * @param {Attempt} attempt @param {CarillonError | undefined} error @param {number} now
+   */
+  #settle(attempt, error, now) {
+    if (!attempt.change) return;
+    const { log, progress, sequence } = attempt.change;
     this.#unanswered.delete(sequence);
-    attempt.change = undefined;
+    [attempt.change, attempt.rejection, attempt.retryTime] = [undefined, undefined, Infinity];
     if (log) attempt.log.answered(log, !error);
     if (attempt.end && !log && !progress) {
       const next = error && reduced(attempt.end, error);

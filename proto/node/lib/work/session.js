@@ -84,6 +84,7 @@ class Session {
   receive({ welcome, lease, results, beat, cancel, drain }, now, wall) {
     if (beat || results || (welcome && now > this.#helloTime + this.#ttl / 12)) this.#stuckStreams = 0;
     if ((welcome ?? beat)?.capabilities?.features.length === 0) this.#owesCapabilities = true;
+    if (beat?.machineVersion) this.attempts.machineVersion = beat.machineVersion;
     if (welcome) this.#welcome(welcome, now);
     if (lease) this.#lease(lease, now);
     if (cancel) this.#cancel(cancel, now);
@@ -153,7 +154,7 @@ class Session {
       if (stop) this.attempts.interrupt(attempt, stop, now);
     }
     if (now >= this.#drainTime) this.#drainTime = Infinity;
-    this.attempts.tick(now);
+    this.attempts.tick(now, now >= this.stopTime);
   }
 
   /** @param {Attempt} attempt @param {number} now */

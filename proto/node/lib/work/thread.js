@@ -74,7 +74,8 @@ async function keepTime() {
   }
   isLeaving = true;
   const unconfirmed = attempts.held.size;
-  if (unconfirmed > 0) caller.warn(`the cluster has not confirmed the results of ${unconfirmed} attempts`);
+  const results = unconfirmed === 1 ? "the result of 1 attempt" : `the results of ${unconfirmed} attempts`;
+  if (unconfirmed > 0) caller.warn(`the cluster has not confirmed ${results}`);
   if (!session.isOpen) return;
   // The cluster ends the stream when it has closed the session.
   call?.send(encode("WorkRequest", { goodbye: { reason: "drained" } }));
