@@ -1,16 +1,20 @@
 import base64
+import contextlib
+import io
 import json
 import random
 import re
 import subprocess
 import time
 import unittest
+from unittest import mock
 from urllib.parse import quote_plus
 
 from nodes import ROOT
 
 from carillon import api
 from carillon._masking import Masker, markers, rules
+from carillon._work import output
 
 
 def masker(*secrets, **policy):
@@ -22,6 +26,13 @@ class Masking(unittest.TestCase):
         self.assertEqual(
             masker(**policy).text(re.sub("[«»]", "", marked)), re.sub("«.*?»", "***", marked)
         )
+
+    def test_secrets_are_masked_in_the_output_of_a_thread_without_an_attempt(self):
+        running = {mock.Mock(masker=masker("hunter22")): frozenset([b"hunter22"])}
+        self.enterContext(mock.patch.dict(output.with_secrets, running))
+        with contextlib.redirect_stdout(io.StringIO()) as printed, output.captured():
+            print("it is hunter22")
+        self.assertEqual(printed.getvalue(), "it is ***\n")
 
     def test_the_cases_of_the_nodes_own_worker(self):
         source = (ROOT / "Tests/2-Core/MaskingTests/PatternTests.swift").read_text()

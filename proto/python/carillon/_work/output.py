@@ -1,4 +1,4 @@
-"""Sends what a handler prints to its attempt's log. Other output is not affected."""
+"""Sends what a handler prints to its attempt's log. In other output, secrets are masked."""
 
 from __future__ import annotations
 
@@ -46,8 +46,8 @@ class _Output:
     def write(self, text: str) -> int:
         attempt = current.get()
         if attempt is None:
-            return self.original.write(text)
-        if attempt.end is None and formatted.get() is None:
+            self.original.write(without_secrets(text))
+        elif attempt.end is None and formatted.get() is None:
             attempt.write(text, self._stream)
         else:
             self.original.write(attempt.masker.text(without_secrets(text)))
