@@ -91,45 +91,16 @@ struct ExecutionService {
     }
   }
 
-  /// Apply does not read the store, so the keys of the execution's records are read first. If there
-  /// are many, they are deleted by several commands, and the last one provides the response.
   private func delete(_ router: inout Router, _ method: Messages.Method) {
     let node = context.node
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try DeleteExecutionRequest(decoding: call.request)
-        delete(request.execution, try context.header(.deleteExecution, call, method), call)
+        let header = try context.header(.deleteExecution, call, method)
+        ExecutionDeletion(context: context, call: call, run: request.execution, header: header)
+          .start()
       } catch {
         call.fail(error, at: node.appliedPosition)
-      }
-    }
-  }
-
-  private func delete(_ execution: String, _ header: CommandHeader, _ call: NodeCall) {
-    let get = Query(.deletion, GetExecutionRequest(execution: execution).encoded())
-    context.node.query(get, for: call) { answer in
-      switch answer.result {
-      case .failure(let failure):
-        guard failure.reason == .notFound, header.idempotency != nil else {
-          return call.fail(failure, at: answer.position)
-        }
-        // A retry finds nothing left to delete, so its idempotency key is used to find the original
-        // response.
-        context.submit(Command(header, body: RetainCommand().encoded()), call)
-      case .success(let body):
-        guard let command = RetainCommand(body[...]),
-          command.executions.allSatisfy(\.isWhole)
-        else {
-          let part = Command(
-            context.header(.deleteExecution, of: call), body: body)
-          return context.node.submit(part, for: nil) { answer in
-            if case .failure(let failure) = answer.result {
-              return call.fail(failure, at: answer.position)
-            }
-            delete(execution, header, call)
-          }
-        }
-        context.submit(Command(header, body: body), call)
       }
     }
   }

@@ -107,6 +107,34 @@ class Flows(FlowCase):
                 self.result_of(name), [parent, name, [200_000] * 3, {"hv1": 7}, "FAILED"]
             )
 
+    def test_deleting_a_run_deletes_its_steps_but_not_those_of_an_earlier_run(self):
+        jobs = [
+            {"name": "good", "command": "echo private"},
+            {"name": "bad", "command": "false", "retries": 0},
+            {"name": "inner", "steps": [{"name": "good", "forEach": "/payload/list"}]},
+            {"name": "outer", "steps": [{"name": "inner"}, {"name": "bad", "needs": ["inner"]}]},
+        ]
+        manifest = json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})
+        self.ctl("module", "apply", write(self.folder / "m", {"module.json": manifest}))
+        self.host("hv1")
+        alone, first = self.execute("good"), self.execute("outer", {"list": [{}] * 17})
+        self.ended(alone)
+        self.ended(first)
+        self.ctl("execution", "requeue", first, "--wait", status=None)
+        second = self.top("outer")
+
+        def parts(run):
+            nodes = self.api.ok("GET", f"/executions/{run}/flow")["nodes"]
+            return {node["execution"]["id"] for node in nodes}
+
+        earlier, later = parts(first), parts(second)
+        self.assertEqual((len(earlier), len(later - earlier)), (21, 2))
+        for run, left in (second, earlier | {alone}), (first, {alone}):
+            self.ctl("execution", "delete", run, "--yes")
+            for one in earlier | later | {alone}:
+                status = self.api.ask("GET", f"/executions/{one}").status
+                self.assertEqual(status, 200 if one in left else 404)
+
     def test_children_from_a_file_and_a_run_that_keeps_the_waves_of_its_job(self):
         self.host("hv1")
         self.ctl("job", "create", "part", "--command", "cat >&3")

@@ -264,7 +264,7 @@ struct ExecutionDelete: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
-    try confirmation.ask("delete execution \(id) and its log")
+    try confirmation.ask("delete execution \(id) and its log, with any steps and children")
     let _: Empty = try await cluster.write(
       Methods.ExecutionService.deleteExecution, DeleteExecutionRequest(execution: id))
     Terminal.print("execution \(id) deleted")

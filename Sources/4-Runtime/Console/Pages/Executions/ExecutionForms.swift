@@ -107,7 +107,7 @@ enum ExecutionForms {
       "Delete execution of \(execution.job)", [], visit, back: .execution(execution.id))
     form.about = """
       Execution \(HTML.execution(execution.id)) is deleted permanently, including its log and \
-      result.
+      result, and any steps and children.
       """
     form.destroys = true
     form.command = CLICommand("execution delete", execution.id)
