@@ -143,12 +143,14 @@ class Senders(unittest.TestCase):
         self.assertEqual(self.call("slack", signed("slack", body), body).json["challenge"], "abc")
         self.assertEqual(self.call("slack", signed("slack", body, WRONG), body).status, 401)
         command, action = {"command": "/go", "text": 'a+b & "ü"', "none": ""}, {"actions": [1]}
-        for form in map(urlencode, (command, {"payload": json.dumps(action)})):
+        check = {"token": "x", "ssl_check": "1"}
+        for form in map(urlencode, (command, check, {"payload": json.dumps(action)})):
             answer = self.call("slack", signed("slack", form) | FORM, form)
             self.assertEqual((answer.status, answer.body), (200, b""))
         payloads = [one.get("payload") for one in self.admin.ok("GET", "/events/got")["events"]]
         self.assertEqual(
-            [payloads.count(one) for one in (command, action, json.loads(body))], [1, 1, 0]
+            [payloads.count(one) for one in (command, action, json.loads(body), check)],
+            [1, 1, 0, 0],
         )
         for form in "a=%ff", "payload=%7B", "a=1&" * 300:
             self.assertEqual(self.call("slack", signed("slack", form) | FORM, form).status, 400)

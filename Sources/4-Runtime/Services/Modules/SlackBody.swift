@@ -30,9 +30,13 @@ enum SlackBody {
     return json
   }
 
-  /// Returns the text that Slack expects back when it verifies a URL. Such a body is always small.
+  /// Returns the text that Slack expects back when it verifies a URL, which is empty if Slack only
+  /// checks the certificate. Such a body is always small.
   static func challenge(in body: Bytes) -> String? {
-    let json = body.count <= 1_024 ? try? JSON(parsing: body) : nil
+    guard body.count <= 1_024 else { return nil }
+    let fields = isForm(body) ? body.split(separator: UInt8(ascii: "&")) : []
+    if fields.contains(where: { $0.elementsEqual("ssl_check=1".utf8) }) { return "" }
+    let json = try? JSON(parsing: body)
     return json?["type"]?.text == "url_verification" ? json?["challenge"]?.text : nil
   }
 }
