@@ -5,6 +5,13 @@ import Units
 
 /// What a command gets is compared with the real cron in `InteropTests/handlers/test_crontabs.py`.
 struct CrontabTests {
+  @Test func variablesOfTheHostThatTheJobsLackAreNamedWithoutTheirValues() {
+    var result = Import(crontab: "OWN=1\n@daily a")
+    let file = "PATH=/bin\n#OLD=1\nOWN=2\nLANG=\"C.UTF-8\"\nexport http_proxy=hidden\nB=\"c d\"\n"
+    result.check(hostVariables: Bytes(file.utf8), path: "/etc/environment")
+    #expect(result.says("sets http_proxy, B on this machine") && !result.says("hidden"))
+  }
+
   @Test(arguments: [
     (" \t05\t02 * *  7", "05 02 * * 7"), ("*/90 * * * *", "*/60 * * * *"),
     ("@midnight", "@midnight"),

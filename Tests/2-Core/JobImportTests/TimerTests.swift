@@ -26,6 +26,10 @@ struct TimerTests {
     #expect(result.says("PrivateTmp=, [Unit] User="))
   }
 
+  @Test func aSimpleServiceGetsAsLongToStopAsUnderSystemd() throws {
+    #expect(try Import(timer: "OnCalendar=daily").all.first?.timeouts?.killGrace == .seconds(90))
+  }
+
   @Test func monotonicTimers() throws {
     let job = try #require(try Import(timer: "OnBootSec=15min\nOnUnitActiveSec=1d").all.first)
     #expect(job.atBoot && job.schedule == "@every 24h" && job.command.contains("sleep 900"))

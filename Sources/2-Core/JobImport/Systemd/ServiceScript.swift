@@ -104,6 +104,7 @@ struct ServiceScript {
       job.timeouts?.killGrace = .seconds((stopLimit + 5) * stopSteps)
     } else {
       job.command = simpleText
+      job.timeouts?.killGrace = .seconds(stopLimit)
       job.successExitCodes = accepted.codes
     }
   }

@@ -118,6 +118,10 @@ struct ImportCrontab: AsyncParsableCommand {
     }
     let folders = given.compactMap(Self.scripts)
     for scripts in folders { try read(scripts, into: &result) }
+    for path in ["/etc/environment", "/etc/default/locale"] {
+      let bytes = HostFiles.contents(HostFiles.resolved(path) ?? path, limit: 16 << 10)
+      result.check(hostVariables: bytes ?? [], path: path)
+    }
     if flags.overlap == nil, !result.jobs.isEmpty {
       result.warn(
         "unlike cron, a run is skipped if the previous run is still in progress; see --overlap")
