@@ -154,6 +154,16 @@ class Parameters(NodeCase):
             for job in ("own", "lax", "restart"):
                 self.assertIn(expected, self.next_run(job), job)
 
+    def test_invalid_values_of_an_event_do_not_reach_a_step_without_parameters(self):
+        jobs = [{"name": name, "command": "echo got $(cat)"} for name in ("plain", "apart")]
+        steps = [{"name": "plain"}, {"name": "apart", "payload": [1]}]
+        flow = {"name": "flow", "event": "m.go", "payloadSchema": SCHEMA, "steps": steps}
+        self.ctl("module", "apply", self.module(jobs, [flow | {"childPolicy": "ignore"}]))
+        for service, expected in ("db", "got"), ("mail", "service must be one of"):
+            self.api.ok("POST", "/modules/m/hooks/go", {"service": service})
+            self.assertIn("got", self.next_run("apart"))
+            self.assertIn(expected, self.next_run("plain"))
+
     def test_all_parts_of_an_approved_run_get_the_approved_values(self):
         self.worker("h2", "--label", "host=h2", "--worker-path", PATH)
         steps = [f"plain -- {SHOW}", f'own {{"wait": 1}} -- {SHOW}', "restart"]

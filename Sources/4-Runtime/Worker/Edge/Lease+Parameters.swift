@@ -14,6 +14,7 @@ extension Lease {
   /// defaults. A deploy may have added defaults since the execution was created.
   func resolveParameters() throws(InvalidParameters) -> (variables: [Label], payload: Bytes) {
     guard let launch, let own = JobParameters(schema: launch.parameterSchema) else {
+      try validateValuesOfFlows()
       return ([], payload)
     }
     if event.isEmpty, JobParameters.isEvent(JobParameters.members(of: payload) ?? []) {
@@ -22,9 +23,7 @@ extension Lease {
           + "give only the values for the parameters of job '\(job)'")
     }
     let values = try validValues(of: own, for: "job '\(job)'")
-    for flow in launch.flowParameterSchemas.compactMap({ JobParameters(schema: Bytes($0.utf8)) }) {
-      _ = try validValues(of: flow, for: "the flow that runs job '\(job)'")
-    }
+    try validateValuesOfFlows()
     // A deploy can add a parameter to a job to which an operator has added a variable.
     var settings = Job()
     (settings.environment, settings.secrets) = (launch.environment, secrets)
@@ -33,6 +32,13 @@ extension Lease {
         "the environment or a secret of job '\(job)' also sets '\(name)': rename one of the two")
     }
     return (own.variables(for: values), own.addingDefaults(to: payload, contentType: contentType))
+  }
+
+  private func validateValuesOfFlows() throws(InvalidParameters) {
+    for schema in launch?.flowParameterSchemas ?? [] {
+      guard let flow = JobParameters(schema: Bytes(schema.utf8)) else { continue }
+      _ = try validValues(of: flow, for: "the flow that runs job '\(job)'")
+    }
   }
 
   private func validValues(of parameters: JobParameters, for owner: String)

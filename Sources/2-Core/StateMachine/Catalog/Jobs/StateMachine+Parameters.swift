@@ -56,6 +56,8 @@ extension StateMachine {
       let parent = parentExecution(of: options.parent)
     {
       if !member.input.isEmpty, !options.isCommandStep {
+        // A job without parameters gets only its step's payload, which need not be an object.
+        if parameters(ofVersion: executions[slot].version) == nil { break }
         overrides = (overrides ?? []) + (JobParameters.members(of: member.input) ?? [])
       }
       if parent.job != part.job, let found = parameters(ofVersion: parent.version) {

@@ -108,6 +108,9 @@ extension StateMachine {
     }
     if let own = parameters(ofVersion: version) {
       grant.parameterSchemas = [own.source] + flowParameterSchemas(of: slot)
+    } else if !flows.isEmpty {
+      let inherited = flowParameterSchemas(of: slot)
+      if !inherited.isEmpty { grant.parameterSchemas = [[]] + inherited }
     }
     if !flows.isEmpty {
       grant.results = resultPage(for: slot).map(Boxed.init)
