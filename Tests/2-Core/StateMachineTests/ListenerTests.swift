@@ -69,6 +69,19 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test func aRequeueWaitsForTheRunWithTheSameEventKey() throws {
+    var node = SingleNode()
+    node.listen(#""coalesce":true"#)
+    let session = node.session()
+    try node.changeVM("1", key: "a")
+    let first = try #require(node.dispatch([session]).first)
+    node.fail(first)
+    try node.changeVM("2", key: "a")
+    #expect(node.requeueKeeping(first.execution).isSuccess)
+    #expect(node.dispatch([session]).count == 1)
+    #expect(try live(node) == ["a 2 1", "a 1 1"])
+  }
+
   @Test(arguments: [true, false])
   func lastChangeOutlivesADisabledModuleButNotADeletedOne(deletes: Bool) throws {
     var node = SingleNode()
