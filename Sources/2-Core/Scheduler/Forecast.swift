@@ -73,11 +73,15 @@ public struct Forecast: Sendable {
 
   /// Adds a batch of schedules. Computes the first scheduled time of each, and then at most one
   /// page of times in total.
-  public mutating func add(_ schedules: [ScheduleState]) {
+  /// - Parameter frozenUntil: the times before which runs do not count toward a schedule's `max_runs`.
+  public mutating func add(_ schedules: [ScheduleState], frozenUntil: [RecordID: Instant]) {
     defer { calendar.forgetSchedules() }
     var cursors = Heap<Cursor>()
     for index in schedules.indices {
-      if let cursor = cursor(of: schedules[index], at: index) { cursors.insert(cursor) }
+      let freezeEnd = frozenUntil[schedules[index].id] ?? .epoch
+      if let cursor = cursor(of: schedules[index], at: index, freezeEnd: freezeEnd) {
+        cursors.insert(cursor)
+      }
     }
     var found: [Item] = []
     while found.count <= size, var cursor = cursors.popMin() {
@@ -85,7 +89,9 @@ public struct Forecast: Sendable {
       let isSkipped = cursor.skipped.contains(due)
       let exclusion = calendar.stretch(of: schedule, from: due).cause
       found.append(Item(due: due, schedule: schedule, isSkipped: isSkipped, exclusion: exclusion))
-      if !isSkipped, exclusion == nil { cursor.runsLeft = cursor.runsLeft.map { $0 - 1 } }
+      if !isSkipped, exclusion == nil, due >= frozenUntil[schedule.id] ?? .epoch {
+        cursor.runsLeft = cursor.runsLeft.map { $0 - 1 }
+      }
       cursor.position.due = calendar.next(of: schedule, after: due)
       if cursor.runsLeft != 0, admits(cursor.position) { cursors.insert(cursor) }
     }
@@ -93,7 +99,9 @@ public struct Forecast: Sendable {
     items = Array((items + found).sorted { $0.position < $1.position }.prefix(size + 1))
   }
 
-  private mutating func cursor(of schedule: ScheduleState, at index: Int) -> Cursor? {
+  private mutating func cursor(of schedule: ScheduleState, at index: Int, freezeEnd: Instant)
+    -> Cursor?
+  {
     let first =
       schedule.isActive
       ? schedule.next ?? calendar.next(of: schedule, after: schedule.decided)
@@ -107,9 +115,13 @@ public struct Forecast: Sendable {
     var cursor = Cursor(position: position, index: index, skipped: Set(skipped))
     guard schedule.runs > 0 else { return cursor }
     var used = schedule.fired + UInt64(schedule.buffered.count { $0.standsFor > 0 })
-    if first <= passed {
-      let before = calendar.countRuns(of: schedule, from: first, through: passed)
-      used += before - min(before, UInt64(skipped.count { $0 <= passed }))
+    var counted = max(first, freezeEnd)
+    if first < counted, counted <= passed {
+      counted = calendar.next(of: schedule, after: counted - .microseconds(1))
+    }
+    if counted <= passed {
+      let before = calendar.countRuns(of: schedule, from: counted, through: passed)
+      used += before - min(before, UInt64(skipped.count { counted <= $0 && $0 <= passed }))
     }
     guard used < schedule.runs else { return nil }
     cursor.runsLeft = schedule.runs - used

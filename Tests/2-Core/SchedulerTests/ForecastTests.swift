@@ -20,7 +20,7 @@ extension SchedulingLeader {
       while !scan.isAtEnd {
         let part = scan.part(of: machine, dueBy: forecast.horizon, for: nil)
         for first in stride(from: 0, to: part.count, by: 3) {
-          forecast.add(Array(part[first...].prefix(3)))
+          forecast.add(Array(part[first...].prefix(3)), frozenUntil: scan.frozenUntil)
         }
       }
       let page = forecast.page()

@@ -77,6 +77,24 @@ import Units
     #expect(try leader.history.contains { $0.hasPrefix("ALREADY_RAN 1-\(loss) ×\(loss)") })
   }
 
+  @Test func aReleaseOfEachMissedRunSkipsNoRunForOverlap() {
+    var leader = restored { $0.overlap = .skip }
+    let now = hour(3) + .minutes(59)
+    leader.send(.release, ReleaseRequest(makeUp: .each, rerunRunning: true), at: now)
+    leader.runUntilIdle(at: now + .seconds(1))
+    leader.runUntilIdle(at: hour(4))
+    #expect(leader.firedHours == [1] && leader.state.skipped == 0)
+    #expect(leader.state.buffered.map(\.due) == [hour(2), hour(3), hour(4)])
+  }
+
+  @Test(arguments: [1, 50]) func aForecastDoesNotCountFrozenRunsTowardMaxRuns(size: Int) throws {
+    var leader = SchedulerTests.hourly { $0.maxRuns = 2 }
+    leader.send(.freeze, FreezeRequest(untilTime: hour(3)))
+    let forecast = try leader.forecast(from: hour(1), until: hour(9), size: size)
+    leader.run(1...8)
+    #expect(forecast.last?.due == hour(4) && leader.firedHours == [3, 4])
+  }
+
   @Test func runsBeforeTheLossCountTowardMaxRuns() {
     var leader = restored { ($0.maxRuns, $0.catchUp) = (3, .each) }
     leader.send(.release, ReleaseRequest(rerunRunning: true, lossTime: hour(2)), at: hour(5))

@@ -161,6 +161,26 @@ import Units
     #expect(node.machine.counts.created == UInt64(expected.created))
   }
 
+  @Test(arguments: [Schedule.Overlap.skip, .bufferOne, .cancelOther, .terminateOther])
+  func eachMissedRunGetsItsTurn(overlap: Schedule.Overlap) throws {
+    var (node, id, session) = try ScheduleTests.node { ($0.catchUp, $0.overlap) = (.each, overlap) }
+    let due = node.dueTime(of: id)
+    node.tick(after: .seconds(600))
+    let state = try #require(node.machine.schedule(id))
+    let missed = [due, due + .minutes(1), due + .minutes(2)]
+    let range = FireCommand(
+      schedule: id, number: state.number, zones: node.machine.zones.hash, due: due,
+      through: missed[2], count: 3, madeUp: missed, next: due + .hours(1))
+    node.propose(.fire, range.encoded())
+    try node.continueReloaded()
+    for time in missed {
+      let grants = node.dispatch([session])
+      #expect(grants.map(\.due) == [time])
+      for grant in grants { node.complete(grant) }
+    }
+    #expect(node.machine.schedule(id)?.skipped == 0)
+  }
+
   @Test func dueTimesOutsideTheRangeHaveNoEffect() throws {
     var (node, id, _) = try ScheduleTests.node { $0.catchUp = .each }
     let due = node.dueTime(of: id)

@@ -317,6 +317,8 @@ public struct VersionRule: Sendable {
   public static let timeCanBeSetBack = VersionRule(since: .v11)
   /// A scheduled run and its parts store idempotency keys that survive a restore.
   public static let runKeys = VersionRule(since: .v11)
+  /// The missed runs of the catch-up policy `each` run in turn, unless they may overlap.
+  public static let missedRunsTakeTurns = VersionRule(since: .v11)
   /// A release can skip the runs that were scheduled before the old cluster was lost.
   public static let lossTime = VersionRule(since: .v11)
   /// ApplyJobs warns about the missing jobs of steps only after it has created all jobs of the set.

@@ -50,10 +50,10 @@ struct ForecastCall {
     let principal = call.requester.principal.name
     let part = node.readMachine { scan.part(of: $0, dueBy: forecast.horizon, for: principal) }
     guard let part else { return call.fail(ServiceContext.busy) }
-    let isLast = scan.isAtEnd
+    let (isLast, frozenUntil) = (scan.isAtEnd, scan.frozenUntil)
     let isAccepted = node.runOffLoop(bytes: ForecastCall.weight) {
       var forecast = forecast
-      forecast.add(part)
+      forecast.add(part, frozenUntil: frozenUntil)
       let result = isLast ? forecast.page() : nil
       return (forecast, result)
     } then: { [scan] forecast, result in

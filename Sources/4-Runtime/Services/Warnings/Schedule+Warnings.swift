@@ -22,7 +22,7 @@ extension Schedule {
     }
     // Responses show the default limits, and clients send them back.
     if isWritten("buffer_limit", "overlap"), ![0, 1_000].contains(bufferLimit),
-      overlap != .bufferAll
+      overlap != .bufferAll, catchUp != .each || overlap == .allow
     {
       let exception =
         [.unspecified, .skip, .bufferOne].contains(overlap) ? " outside a backfill" : ""

@@ -45,12 +45,6 @@ struct ReleaseCommand: ClusterCommand {
     var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
     if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "catch-up policy") }
     request.lossTime = try lostAt.map { try MomentText.local(.past).read($0, "--lost-at").local }
-    if makeUp == "each" {
-      Terminal.warn([
-        "a schedule with the default overlap policy 'skip' starts only its first missed run; "
-          + "to start all of them, set its policy to 'buffer-all' before the release"
-      ])
-    }
     if !dryRun {
       try confirmation.ask("let the cluster start its scheduled runs and waiting executions")
     }

@@ -6,8 +6,8 @@ enum ScheduleRole: UInt8, Hashable, Sendable {
   /// A scheduled or triggered run. The overlap policy decides what happens to the next scheduled
   /// run.
   case own = 0
-  /// A scheduled run that had to wait for a backfill. The next scheduled run waits too, so that no
-  /// run is lost to the delay.
+  /// A scheduled run that was missed or had to wait for a backfill. The next scheduled run waits too,
+  /// so that no run is lost to the delay.
   case delayed = 1
   /// A run of a sequential backfill. Regular scheduled runs wait for it, and never end it.
   case backfill = 2

@@ -28,6 +28,9 @@ public struct ScheduleScan: Sendable {
     includesInactive = (try? Filter(parsing: text, fields: others)) == nil
   }
 
+  /// The end of the freezes that cover each schedule with `max_runs` in the last batch.
+  public private(set) var frozenUntil: [RecordID: Instant] = [:]
+
   public var isAtEnd: Bool { next == nil }
 
   /// Returns the next batch of schedules that the principal can see and that may be due by
@@ -39,6 +42,7 @@ public struct ScheduleScan: Sendable {
     let visibility = machine.visibility(for: principal)
     let start = machine.schedules.lowerBound(from)
     var found: [ScheduleState] = []
+    frozenUntil = [:]
     var work = 0
     let (onHosts, own) = (HostFilter(filter, in: machine), neededHost.map(machine.workers(onHost:)))
     for index in start..<machine.schedules.schedules.count {
@@ -69,7 +73,11 @@ public struct ScheduleScan: Sendable {
       if labelsRead > 0 {
         work += labelsRead * Filter.work(toDecode: machine.schedules[index].resource.count)
       }
-      if matches { found.append(machine.schedules[index]) }
+      guard matches else { continue }
+      found.append(machine.schedules[index])
+      if machine.schedules[index].runs > 0 {
+        frozenUntil[machine.schedules[index].id] = machine.freezeEnd(ofSchedule: index)
+      }
     }
     next = nil
     return found
@@ -109,11 +117,14 @@ extension StateMachine {
       queuePausedUntil: queue.isPaused
         ? Rendering.time(queue.pausedUntil) ?? .distantFuture : .epoch,
       queueWindows: queue.windows,
-      frozenUntil: freezes.inForce.filter { covers($0, schedule: index) }.map(\.end).max()
-        ?? .epoch,
+      frozenUntil: freezeEnd(ofSchedule: index) ?? .epoch,
       runsFrozenUntil: freeze(stopping: job, in: slot)?.end ?? .epoch,
       usualDuration: usualDuration(ofJob: schedules[index].job), drainedHost: drain?.host,
       drainedUntil: drain?.end ?? .epoch)
+  }
+
+  fileprivate func freezeEnd(ofSchedule index: Int) -> Instant? {
+    freezes.inForce.filter { covers($0, schedule: index) }.map(\.end).max()
   }
 
   /// Returns the schedule that a request identifies by name or id.

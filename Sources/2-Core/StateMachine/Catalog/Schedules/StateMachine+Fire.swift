@@ -159,10 +159,11 @@ extension StateMachine {
         left = 0
       }
     case .all:
+      let takesTurns = version.follows(.missedRunsTakeTurns) && schedules[index].overlap != .allow
       var previous = command.madeUp.first == command.due ? times.previous : .epoch
       for due in command.madeUp where schedules[index].isActive && left > 0 {
         left -= 1
-        decide(index, DueTimes(due, after: previous), &output)
+        decide(index, DueTimes(due, after: previous), takesTurns: takesTurns, &output)
         previous = due
       }
     case .none: break
@@ -183,13 +184,16 @@ extension StateMachine {
   // MARK: Overlap
 
   /// Starts, buffers or skips one run for these scheduled times, according to the overlap policy.
+  /// - Parameter takesTurns: whether to buffer the run under any policy. Missed runs arrive together,
+  ///   and would otherwise skip or cancel each other.
   /// - Returns: false if the run is skipped.
   @discardableResult
   private mutating func decide(
-    _ index: Int, _ times: DueTimes, _ output: inout ApplyOutput
+    _ index: Int, _ times: DueTimes, takesTurns: Bool = false, _ output: inout ApplyOutput
   ) -> Bool {
     let waiting = ScheduleState.Buffered(due: times.last, standsFor: times.count)
-    let reason = startOrBuffer(index, waiting, schedules[index].overlap, &output)
+    let overlap = takesTurns ? .bufferAll : schedules[index].overlap
+    let reason = startOrBuffer(index, waiting, overlap, as: takesTurns ? .delayed : .own, &output)
     if let reason { skip(index, times, reason, &output) }
     return reason == nil
   }
@@ -198,7 +202,7 @@ extension StateMachine {
   /// - Returns: the reason if the run is skipped instead.
   mutating func startOrBuffer(
     _ index: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
-    _ output: inout ApplyOutput
+    as role: ScheduleRole = .own, _ output: inout ApplyOutput
   ) -> SkipReason? {
     if !clock.earlyRuns.isEmpty, waiting.standsFor > 0,
       clock.earlyRuns[schedules[index].id].contains(where: { $0.contains(waiting.due) })
@@ -207,7 +211,7 @@ extension StateMachine {
     }
     let other = overlap == .allow ? nil : occupant(of: index)
     let isBusy = other != nil || !schedules[index].buffered.isEmpty
-    guard isBusy, overlap != .allow else { return start(index, waiting, &output) }
+    guard isBusy, overlap != .allow else { return start(index, waiting, as: role, &output) }
     // Before machine version 10, the buffer does not store who triggered a run, so that person could
     // approve their own run. Skip it instead.
     if !version.follows(.indirectRequesters), waiting.standsFor == 0, overlap != .terminateOther,
