@@ -81,7 +81,7 @@ extension SingleNode {
     _ change: (inout Hello) -> Void = { _ in }
   ) -> RecordID {
     worker(on: host, ["pool": "a"], by: principal) {
-      $0.capabilities?.features += ["secrets", "launcher:ssh", "ssh/\(trait)"]
+      $0.capabilities?.features += ["secrets", "launcher:own", "launcher:ssh", "ssh/\(trait)"]
       $0.capabilities?.bootId = "boot"
       change(&$0)
     }
@@ -234,6 +234,28 @@ extension SingleNode {
       let state = run.node.finished(run.grant.execution)?.state
       #expect(!run.isRunning && state == (repeats ? nil : .failed))
     }
+  }
+
+  @Test func aFinalExitCode255CoversOnlyTheLostConnectionsOfSSH() throws {
+    var run = try Launched {
+      ($0.launcher, $0.retry) = ("own", RetryPolicy(retries: 1, finalExitCodes: [255]))
+    }
+    run.confirm(run.grant.session, reason: "DISCONNECTED")
+    #expect(!run.isRunning && run.node.finished(run.grant.execution) == nil)
+  }
+
+  @Test(arguments: ["stop-anywhere", "ends-0"], [(true, false), (true, true), (false, false)])
+  func aCommandThatEndedBeforeItsWorkerWasLostIsRepeatedOnlyAsARetry(
+    trait: String, given: (Bool, Bool)
+  ) throws {
+    let (hasEnded, hasRetry) = given
+    var run = try Launched(trait) { $0.retry = RetryPolicy(retries: hasRetry ? 1 : 0) }
+    if hasEnded { run.failToStop(run.grant.session) }
+    try run.lose()
+    run.failToStop(run.other)
+    run.confirm(run.other)
+    let state = run.node.finished(run.grant.execution)?.state
+    #expect(!run.isRunning && state == (hasEnded && !hasRetry ? .failed : nil))
   }
 
   @Test(arguments: [0, 90] as [Int64])

@@ -11,6 +11,8 @@ struct LaunchRecord: Hashable, Sendable {
   var traits: [String]
   /// Whether the worker has been silent for so long that its supervisor has killed `run`.
   var isOrphan = false
+  /// Whether `run` had ended before the attempt became an orphan.
+  var hasEnded = false
 
   func has(_ trait: LauncherName.Trait) -> Bool { traits.contains(trait.rawValue) }
 
@@ -29,13 +31,16 @@ struct LaunchRecord: Hashable, Sendable {
     record.text(launcher)
     record.labels(options)
     record.texts(traits)
-    record.flag(isOrphan)
+    record.byte((isOrphan ? 1 : 0) | (hasEnded ? 2 : 0))
   }
 
   static func read(from record: inout RecordReader) -> LaunchRecord {
-    LaunchRecord(
+    var launch = LaunchRecord(
       id: record.text(), launcher: record.text(), options: record.labels(),
-      traits: record.texts(), isOrphan: record.flag())
+      traits: record.texts())
+    let marks = record.byte()
+    (launch.isOrphan, launch.hasEnded) = (marks & 1 != 0, marks & 2 != 0)
+    return launch
   }
 }
 

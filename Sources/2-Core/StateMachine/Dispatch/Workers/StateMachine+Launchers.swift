@@ -69,6 +69,26 @@ extension StateMachine {
       && !isOutOfTime(slot, at: time)
   }
 
+  /// Whether the attempt's own worker has called `stop`, so that a later loss interrupted nothing.
+  func hasCommandEnded(_ slot: Int32) -> Bool {
+    guard let launch = executions[slot].launch else { return false }
+    return launch.hasEnded || !launch.isOrphan && executions[slot].stopFailure != nil
+  }
+
+  /// The command may have finished, or cut its own connection as `reboot` does, so a repeat uses a retry.
+  mutating func endWithUnknownOutcome(
+    _ slot: Int32, _ attempt: AttemptRecord, retryAfter: TimeSpan? = nil, isFinal: Bool = false,
+    _ output: inout ApplyOutput
+  ) {
+    if failIfNotRepeatable(slot, attempt, &output) { return }
+    // Release 0.4.0 reported this outcome of `ssh` as the exit code 255.
+    let isSSH = executions[slot].launch?.launcher == "ssh"
+    let isFinal = isFinal || isSSH && rules(of: slot).policy.finalExitCodes.contains(255)
+    endAttempt(
+      slot, attempt, retryAfter: retryAfter, isFinal: isFinal,
+      reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
+  }
+
   /// Keeps waiting for the report of an attempt whose end is overdue. Every running execution needs a
   /// timer, so this one is postponed.
   mutating func keepWaitingForStop(_ slot: Int32, _ output: inout ApplyOutput) {

@@ -121,7 +121,7 @@ extension StateMachine {
     }
     if failIfRejected(slot, attempt, &output) { return result(of: report.execution) }
     // Workers of release 0.4.0 omit `final` after a rejection, and for a result above their own limit.
-    var isFinal =
+    let isFinal =
       report.isFinal || executions[slot].rejection?.kind == .finalFailure
       || version.follows(.rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
     switch report.outcome {
@@ -135,11 +135,9 @@ extension StateMachine {
     case .lost
     where executions[slot].launch != nil
       && ["DISCONNECTED", "OUTCOME_UNKNOWN"].contains(report.details.reason):
-      // The command itself may have cut the connection, as `reboot` does, so a repeat is never free.
-      if failIfNotRepeatable(slot, attempt, &output) { break }
-      // Release 0.4.0 reported this outcome of `ssh` as the exit code 255.
-      isFinal = isFinal || rules(of: slot).policy.finalExitCodes.contains(255)
-      fallthrough
+      endWithUnknownOutcome(slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal, &output)
+    case .lost where report.details.reason == LauncherName.stopConfirmed && hasCommandEnded(slot):
+      endWithUnknownOutcome(slot, attempt, &output)
     case .none, .completed, .failed, .timeout, .cancelled, .snoozed:
       endAttempt(
         slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal,

@@ -86,6 +86,8 @@ extension StateMachine {
         .leaseEnded(session: session.id, execution: id, token: executions[slot].token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, attempt, &output)
+      } else if outcome == .lost, hasCommandEnded(slot) {
+        endWithUnknownOutcome(slot, attempt, &output)
       } else if outcome == .lost {
         endLost(slot, attempt, waits: false, isShared: session.leases.count > 1, &output)
       } else if !failIfNotRepeatable(slot, attempt, &output) {

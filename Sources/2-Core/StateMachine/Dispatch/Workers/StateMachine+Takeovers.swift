@@ -9,6 +9,7 @@ extension StateMachine {
 
   mutating func setOrphan(_ slot: Int32, _ isOrphan: Bool, _ output: inout ApplyOutput) {
     guard executions[slot].launch?.isOrphan == !isOrphan else { return }
+    if hasCommandEnded(slot) { executions[slot].launch?.hasEnded = true }
     executions[slot].launch?.isOrphan = isOrphan
     // The error came from a worker that is no longer trying.
     executions[slot].stopFailure = nil
