@@ -288,6 +288,69 @@ import Units
     #expect(try places().isEmpty)
   }
 
+  @Test mutating func workWaitsForTheTestOfANewAddress() throws {
+    add("web1") { $0.connection?.options.append(Label("host", "other")) }
+    let id = try run()
+    #expect(host("web1").state != .online && host("web1").connectionTest?.endTime == nil)
+    node.complete(try node.startPart())
+    #expect(try node.startPart().execution == id)
+  }
+
+  @Test(arguments: ["", "held", "same key"])
+  mutating func runBetweenStepsKeepsItsMachine(situation: String) throws {
+    let key = situation == "same key" ? [Label("host_key", "ssh-ed25519 A")] : []
+    add("web1") { $0.connection?.options = key }
+    node.complete(try node.startPart())
+    node.stepJob("f", ["stop", "start:stop"]) { $0.placement = Placement(required: "host = web1") }
+    _ = try node.newExecution("f")
+    node.complete(try node.startPart())
+    try node.settleFlows()
+    if situation == "held" {
+      node.send(.drainHost, DrainHostRequest(host: "web1", holdSteps: true))
+    }
+    let moved = add("web1") { $0.connection?.options = [Label("host", "other")] + key }
+    #expect(key.isEmpty ? moved.hostRule == .runInProgress : moved.isSuccess)
+  }
+
+  @Test(arguments: [("web1", true), ("web1.example.org", true), ("web2", false)])
+  mutating func maintenanceHoldsAJobWithItsOwnSSHHost(address: String, isHeld: Bool) throws {
+    add("web1") { $0.connection?.options = [Label("host", "web1.example.org")] }
+    node.complete(try node.startPart())
+    try run(on: "") { ($0.launcher, $0.launcherOptions) = ("ssh", [Label("host", address)]) }
+    let first = try node.startPart()
+    let next = try node.newExecution("a")
+    #expect(node.machine.waitingRuns(needing: "web1", at: node.clock, for: nil).isEmpty != isHeld)
+    let planned = node.machine.readyWork(for: [FreeSession(session: gate, credits: 1)])
+    node.send(.drainHost, DrainHostRequest(host: "web1"))
+    #expect(host("web1").drained != isHeld)
+    node.complete(first)
+    node.propose(.grant, GrantCommand(pairs: planned).encoded())
+    #expect(host("web1").drained && (node.machine.holder(of: next) == nil) == isHeld)
+    guard isHeld else { return }
+    #expect(node.machine.readyWork(for: [FreeSession(session: gate, credits: 1)]).isEmpty)
+    let detail = node.machine.liveExecution(next)?.waiting?.detail ?? ""
+    #expect(detail.contains("host 'web1' is in maintenance"))
+    node.send(.resumeHost, ResumeHostRequest(host: "web1"))
+    let started = node.startAll().map(\.execution)
+    #expect(started.contains(next))
+  }
+
+  @Test mutating func drainLetsAFlowWithItsOwnSSHHostFinish() throws {
+    node.stepJob("f", ["stop", "start:stop"]) {
+      ($0.launcher, $0.launcherOptions) = ("ssh", [Label("host", "web1")])
+    }
+    _ = try node.newExecution("f")
+    node.complete(try node.startPart())
+    try node.settleFlows()
+    node.send(.drainHost, DrainHostRequest(host: "web1"))
+    _ = try node.newExecution("f")
+    #expect(!host("web1").drained)
+    node.complete(try node.startPart())
+    #expect(try places().isEmpty)
+    node.tick(after: .seconds(20))
+    #expect(host("web1").drained)
+  }
+
   @Test mutating func hostWithItsOwnWorkerDoesNotUseAConnection() throws {
     node.join("db1")
     #expect(add("db1").hostRule == .hasOwnWorker)

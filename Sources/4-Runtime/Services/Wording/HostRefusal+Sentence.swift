@@ -1,4 +1,5 @@
 internal import StateMachine
+internal import Units
 
 extension HostRefusal {
   var sentence: String {
@@ -19,6 +20,11 @@ extension HostRefusal {
     case .destinationInUse:
       "cannot change the address, account or secret of host '\(name)' while attempts run there, because "
         + "they could no longer be stopped: drain the host first"
+    case .runInProgress:
+      """
+      cannot change the address of host '\(name)', because execution \(RecordID(number).text) has steps \
+      left there: wait for it or cancel it. If the machine is the same, set its host_key first
+      """
     case .hasOwnWorker:
       "host '\(name)' has its own worker: use another name, or stop the worker and forget the host"
     case .adminOnlyKey:

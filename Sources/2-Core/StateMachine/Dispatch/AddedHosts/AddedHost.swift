@@ -68,6 +68,16 @@ struct AddedHost: Sendable {
     }
   }
 
+  var address: SSHAddress? { SSHAddress(launcher: connection.launcher, options) }
+
+  /// An unchanged host key shows that a new address belongs to the same machine.
+  func isSameMachine(as other: AddedHost) -> Bool {
+    guard let address, other.address != nil else { return destination == other.destination }
+    let key = options.value(of: "host_key").utf8
+    return address == other.address
+      || !key.isEmpty && key.elementsEqual(other.options.value(of: "host_key").utf8)
+  }
+
   func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)

@@ -27,6 +27,14 @@ extension StateMachine {
       guard old.destination == host.destination || attempts(onAddedHost: host.name).isEmpty else {
         throw .host(HostRefusal(.destinationInUse, host.name))
       }
+      if !old.isSameMachine(as: host),
+        let run = unfinishedRuns(on: host.name, includingHeld: true).first
+      {
+        throw .host(HostRefusal(.runInProgress, host.name, number: run.rawValue))
+      }
+      if old.destination != host.destination {
+        (host.status.awaySince, host.status.lastTest) = (old.status.awaySince ?? time, nil)
+      }
     } else if old == nil, hosts.added.all.count >= AddedHostTable.maxHosts {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }

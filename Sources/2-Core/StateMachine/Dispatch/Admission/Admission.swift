@@ -110,8 +110,9 @@ enum Admission {
     if machine.jobs[version: version].requirements != nil
       || machine.executions[slot].placement != nil || machine.sessions[index].availability != .open
     {
-      return canRun(kind(of: slot, in: machine), at: index, in: machine)
-        || machine.addedHost(for: slot, at: index) != nil
+      let kind = kind(of: slot, in: machine)
+      guard machine.remoteMaintenance(holding: kind) == nil else { return false }
+      return canRun(kind, at: index, in: machine) || machine.addedHost(for: slot, at: index) != nil
     }
     // Reading individual fields avoids copying the session and the definition.
     let queues = machine.sessions[index].queues
@@ -189,6 +190,8 @@ enum Admission {
     var forbidden: [SessionState] = []
     /// Workers that lack the handler's runtime.
     var unable: [SessionState] = []
+    /// The maintenance of the host to which the workers would connect.
+    var maintenance: HostMaintenance?
 
     /// The reason why no worker can take the execution, or nil if one can.
     var waitReason: WaitReason? {
@@ -201,6 +204,7 @@ enum Admission {
   /// `work`.
   static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
     let kind = kind(of: slot, in: machine)
+    guard machine.remoteMaintenance(holding: kind) == nil else { return false }
     let hasStandIn =
       !machine.hosts.added.all.isEmpty
       && machine.standIns(for: kind).contains {
@@ -220,7 +224,7 @@ enum Admission {
   static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
     let kind = kind(of: slot, in: machine)
     let queue = machine.queues[kind.queue].name
-    var workers = Workers()
+    var workers = Workers(maintenance: machine.remoteMaintenance(holding: kind))
     for session in machine.workers(for: kind) {
       guard session.silentSince == nil, session.runs(kind, from: queue),
         kind.requirements?.gap(of: session, at: machine.version) == nil
@@ -231,7 +235,7 @@ enum Admission {
         !permits(machine.access.rights(of: session.principal), slot, in: machine)
       {
         workers.forbidden.append(session)
-      } else if session.isDraining || !session.isOpen(to: kind) {
+      } else if session.isDraining || !session.isOpen(to: kind) || workers.maintenance != nil {
         workers.draining.append(session)
       } else if session.room > 0,
         !machine.executions[slot].isSuspect || !machine.sessions.suspects.hasSuspect(on: session.id)

@@ -136,7 +136,8 @@ extension Rendering {
     _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers
   ) -> String {
     let draining = workers.draining
-    if let one = draining.lazy.compactMap({ machine.hosts.maintenance[$0.hostLabel] }).first {
+    let own = draining.lazy.compactMap { machine.hosts.maintenance[$0.hostLabel] }.first
+    if let one = workers.maintenance ?? own {
       let end = one.until.map { "until \($0)" } ?? "until you run 'clusterctl host resume'"
       return "host '\(one.host)' is in maintenance \(end)"
     }

@@ -5,21 +5,36 @@ public import Units
 extension StateMachine {
   /// Returns the running executions that would be disturbed if the host stopped.
   func attempts(needing host: String) -> [Int32] {
-    sessions(onHost: host).flatMap { sessions[$0].leases }.compactMap { executions.slot(of: $0) }
-      + attempts(onAddedHost: host)
+    let own = sessions(onHost: host).flatMap { sessions[$0].leases }.compactMap(
+      executions.slot(of:))
+    let remote = sessions.sessions.flatMap(\.leases).compactMap(executions.slot(of:)).filter {
+      slot in
+      guard let launch = executions[slot].launch, executions[slot].addedHost.isEmpty,
+        let address = SSHAddress(launcher: launch.launcher, launch.options)
+      else { return false }
+      return leads(address, to: host) && !own.contains(slot)
+    }
+    return own + remote + attempts(onAddedHost: host)
   }
 
   /// Returns the runs that have begun on the host and have a step left that can run there. O(steps).
-  func unfinishedRuns(on host: String) -> [RecordID] {
-    guard hosts.maintenance.availability(of: host) != .closed else { return [] }
+  func unfinishedRuns(on host: String, includingHeld: Bool = false) -> [RecordID] {
+    guard includingHeld || hosts.maintenance.availability(of: host) != .closed else { return [] }
     let own = workers(onHost: host)
     var begun = hosts.maintenance[host]?.runs ?? []
     begun += attempts(needing: host).map { executions[$0].id }
     for (id, flow) in flows.all where flow.source.kind == .steps && hasBegunFlow(id) {
+      let policy = parentExecution(of: id).map { jobs[version: $0.version].definition.policy }
+      let hasLauncher = policy?.usesLauncher == true || policy?.hasStepLaunchers == true
       let hasBegun = flow.members.contains { step in
         guard !step.isKept, step.execution != .none else { return false }
         let known = [step.ranOn, flow.source.options.targetHost]
         if known.contains(where: { $0.utf8.elementsEqual(host.utf8) }) { return true }
+        if hasLauncher, step.isOver || holder(of: step.execution) != nil,
+          demands(of: step, in: id).contains(where: { connects($0.kind, to: host) })
+        {
+          return true
+        }
         // A step that runs another job does not record its host, and no step records its route.
         return step.isOver && (step.ranOn.isEmpty || hosts.added[step.ranOn] != nil)
           && demands(of: step, in: id).contains {

@@ -87,11 +87,13 @@ extension StateMachine {
   /// Whether the work has fewer hosts to run on without `own`, the workers of one host.
   func losesHost(_ demand: HostDemand, without own: [SessionState]) -> Bool {
     isServed(demand, by: own) || isOnlyRoute(own, for: demand)
+      || connects(demand.kind, to: own.first?.hostLabel)
   }
 
   /// Whether too few hosts remain in service for the work without `own`.
   func depends(_ demand: HostDemand, on own: [SessionState]) -> Bool {
     guard losesHost(demand, without: own) else { return false }
+    if connects(demand.kind, to: own[0].hostLabel) { return true }
     var names: Set = [Bytes(own[0].hostLabel.utf8)]
     let ids = own.map(\.id)
     return !workers(for: demand.kind).contains {
@@ -103,13 +105,15 @@ extension StateMachine {
   /// Returns the maintenance that leaves a job without a host. A fleet run goes on with other hosts.
   func maintenance(stopping job: Int32, queue: Int32) -> HostMaintenance? {
     guard !hosts.maintenance.all.isEmpty else { return nil }
-    let stranded = demands(ofJob: job, queue: queue).filter { demand in
+    let all = demands(ofJob: job, queue: queue)
+    let stranded = all.filter { demand in
       !workers(for: demand.kind).contains {
         $0.takesWork && mayRun(demand.kind, on: $0)
       }
     }
     return hosts.maintenance.all.filter { one in
       stranded.contains { losesHost($0, without: workers(onHost: one.host)) }
+        || all.contains { connects($0.kind, to: one.host) }
     }.min { $0.end < $1.end }
   }
 }

@@ -23,6 +23,8 @@ public struct HostRefusal: Hashable, Sendable {
     case adminOnlyKey = 23
     /// The secret is the key of the host `name`.
     case keyInUse = 24
+    /// The run with the id `number` has steps left on the host `name`, whose machine would change.
+    case runInProgress = 25
   }
 
   public let rule: Rule
@@ -50,7 +52,7 @@ public struct HostRefusal: Hashable, Sendable {
     case .hostOnline, .notRunning, .workerInContact: (.failedPrecondition, .fieldInvalid)
     case .hostHasAttempts: (.failedPrecondition, .executionLive)
     case .alreadyAdded: (.alreadyExists, .alreadyExists)
-    case .destinationInUse: (.failedPrecondition, .executionLive)
+    case .destinationInUse, .runInProgress: (.failedPrecondition, .executionLive)
     case .hasOwnWorker, .adminOnlyKey, .keyInUse: (.failedPrecondition, .fieldInvalid)
     case .otherAttempt: (.failedPrecondition, .versionMismatch)
     }

@@ -56,8 +56,9 @@ public struct PlacementCache: Sendable {
     if entries[Int(kind)].serial != serial {
       let name = machine.jobs.ready[kind: kind].name
       var entry = Entry(serial: serial)
+      let isHeld = machine.remoteMaintenance(holding: name) != nil
       for index in machine.sessions.candidates(for: name.requirements)
-      where Admission.canRun(name, at: index, in: machine) {
+      where !isHeld && Admission.canRun(name, at: index, in: machine) {
         if name.requirements?.preferred?.matches(machine.sessions[index]) == true {
           entry.preferred.indexes.append(index)
         } else {

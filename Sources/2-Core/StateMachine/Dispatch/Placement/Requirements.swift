@@ -21,6 +21,7 @@ final class Requirements: Sendable, Hashable {
     /// The names of users and launchers are ASCII, so they can be compared as strings.
     var users: [String] = []
     var launchers: [String] = []
+    var addresses: [SSHAddress] = []
     var hasBackground = false
     /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
@@ -53,6 +54,12 @@ final class Requirements: Sendable, Hashable {
     }
     var parts = Parts(
       users: values(\.user, or: job.user), launchers: values(\.launcher, or: job.launcher))
+    if parts.launchers.contains("ssh") {
+      let processes = commands.isEmpty ? [job] : steps.map { job.running(step: $0.name) }
+      parts.addresses = processes.compactMap {
+        SSHAddress(launcher: $0.launcher, $0.launcherOptions)
+      }
+    }
     if job.runsCommands { parts.features.append(.commands) }
     if !job.environment.isEmpty || !job.directory.isEmpty || !parts.users.isEmpty
       || job.waitForBackground || steps.contains(where: { !$0.environment.isEmpty })
@@ -87,6 +94,7 @@ final class Requirements: Sendable, Hashable {
     return Requirements(parts)
   }
 
+  var addresses: [SSHAddress] { parts.addresses }
   var isCommand: Bool { parts.features.first == .commands }
   var needsSecrets: Bool { parts.features.contains(.secrets) }
   var needsWorkspace: Bool { parts.features.contains(.workspace) }

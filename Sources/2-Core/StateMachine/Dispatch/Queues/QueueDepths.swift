@@ -176,6 +176,7 @@ struct QueueDepths {
     guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot else { return nil }
     let kind = machine.jobs.ready[kind: tally.kind].name
     let queue = machine.queues[kind.queue].name
+    guard machine.remoteMaintenance(holding: kind) == nil else { return .noWorker }
     var workers = workers
     if kind.requirements?.selectors.contains(where: { $0.indexedLabels != nil }) == true {
       comparisonsLeft -= 1

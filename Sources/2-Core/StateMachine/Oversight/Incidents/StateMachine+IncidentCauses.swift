@@ -83,6 +83,7 @@ extension StateMachine {
   /// there but cannot run the job, which is a problem of that job.
   private func missingWorkers(for slot: Int32) -> IncidentID? {
     let kind = Admission.kind(of: slot, in: self)
+    if let held = remoteMaintenance(holding: kind) { return IncidentID(.hosts, held.host) }
     let (queue, selectors) = (queues[kind.queue].name, kind.requirements?.selectors ?? [])
     if let host = selectors.compactMap(\.onlyHost).last {
       return isUnavailable(host: host) ? IncidentID(.hosts, host) : nil
