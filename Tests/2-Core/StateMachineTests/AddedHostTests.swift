@@ -408,11 +408,48 @@ import Units
     #expect(host("gate").drained)
   }
 
-  @Test(arguments: ["web1", "gate"])
-  mutating func bootJobWarnsAboutAHostWithoutAWorker(name: String) throws {
-    try run(on: "host = \(name)") { $0.atBoot = true }
+  private mutating func addBootJob() {
+    _ = node.job("a") {
+      ($0.handler, $0.command, $0.atBoot) = ("", "id", true)
+      $0.placement = Placement(required: "host = web1")
+    }
+  }
+
+  /// Answers the next periodic test, and returns the hosts of the work that it causes.
+  private mutating func report(boot: String) throws -> [String] {
+    node.tick(after: .minutes(5))
+    node.complete(try node.startPart(), result: "\"\(boot)\"")
+    try node.continueReloaded()
+    let grants = node.startAll()
+    defer { for grant in grants { node.complete(grant) } }
+    return grants.map(place)
+  }
+
+  @Test mutating func bootJobRunsOnceForEachLaterBoot() throws {
+    addBootJob()
+    #expect(try report(boot: "first 9000") == [])
+    #expect(try report(boot: "second 20") == ["web1"])
+    #expect(try report(boot: "second 320") == [])
+    // The job is edited after the third boot, but before a test finds that boot.
+    node.tick(after: .minutes(2))
+    node.send(
+      .updateJob, UpdateJobRequest(job: Job(name: "a", command: "w"), updateMask: ["command"]))
+    #expect(try report(boot: "third 360") == ["web1"])
+    node.send(.drainHost, DrainHostRequest(host: "web1"))
+    #expect(try report(boot: "fourth 20") == [])
+    node.send(.resumeHost, ResumeHostRequest(host: "web1"))
+    #expect(try report(boot: "fourth 320") == ["web1"])
+    node.send(.updateJob, UpdateJobRequest(job: Job(name: "a"), updateMask: ["at_boot"]))
+    #expect(try report(boot: "fifth 20") == [])
+    #expect(node.machine.hosts.added.soonestTest == nil && host("web1").connection != nil)
+  }
+
+  @Test(arguments: ["", "first 9000"])
+  mutating func bootJobWarnsAboutAHostThatReportsNoBoot(boot: String) throws {
+    addBootJob()
+    #expect(try report(boot: boot) == [])
     let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
-    #expect(job?.warnings.joined().contains("without a worker boots") == (name == "web1"))
+    #expect(job?.warnings.joined().contains("no boot ID") == boot.isEmpty)
   }
 
   @Test(arguments: ["", "role = web"])

@@ -62,6 +62,23 @@ extension SingleNode {
     #expect(node.placeAll() == ["boot@a", "j@a"])
   }
 
+  @Test mutating func bootJobThatIsEditedBeforeTheResumeStillRunsOnce() throws {
+    let session = node.join("a")
+    _ = node.job("boot") { $0.atBoot = true }
+    node.drainA()
+    node.disconnect(session)
+    node.join("a", boot: "second")
+    node.tick(after: .seconds(1))
+    let edit = UpdateJobRequest(job: Job(name: "boot", priority: 2), updateMask: ["priority"])
+    let edited = node.send(.updateJob, edit)
+    _ = node.job("later") { $0.atBoot = true }
+    try node.continueReloaded()
+    node.resumeA()
+    node.join("a", boot: "second")
+    #expect(edited.isSuccess)
+    #expect(node.placeAll() == ["boot@a"])
+  }
+
   @Test mutating func leadersIndexFollowsTheMaintenance() {
     var free = FreeSessions()
     free[credits: node.join("a")] = 5

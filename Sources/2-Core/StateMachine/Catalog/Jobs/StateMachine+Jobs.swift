@@ -94,6 +94,7 @@ extension StateMachine {
     updateFrozen(job: slot)
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
     noteRevision(of: slot, after: nil, &output)
+    watchBoots(for: slot, &output)
     updateWatch(of: slot, &output)
     if oneOff == nil { announceJob("job.created", slot, principal, &output) }
     return slot
@@ -171,6 +172,7 @@ extension StateMachine {
     let isSameJob = jobs[job: slot].definedAt != nil && previous.schedule == timing(ofJob: slot)
     if !isSameJob || !self.version.follows(.jobUnits) { jobs[job: slot].updated = time }
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
+    watchBoots(for: slot, &output)
     noteRevision(of: slot, after: previous, &output)
     if jobs[version: old].live == 0 {
       retire(version: old, &output)

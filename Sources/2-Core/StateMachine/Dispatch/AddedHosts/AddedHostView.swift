@@ -49,11 +49,10 @@ extension Rendering {
   }
 
   static func bootWarning(ofJob job: Int32, in machine: StateMachine) -> String? {
-    let version = machine.jobs[job: job].current
-    guard machine.jobs[version: version].runsAtBoot else { return nil }
-    let kind = machine.jobs.kindName(version, machine.jobs[version: version].queue, nil)
-    return machine.addedHosts(selectedBy: kind).first.map {
-      "the job will not run when a host without a worker boots, such as '\($0.name)'"
+    let hosts = machine.bootKind(of: job).map { machine.addedHosts(selectedBy: $0) }
+    return hosts?.first { $0.status.test == .none && $0.status.nextTest == nil }.map {
+      "the job will not run when host '\($0.name)' boots, because its last connection test returned no "
+        + "boot ID: repeat the test with 'clusterctl host update \($0.name)', or install a worker there"
     }
   }
 

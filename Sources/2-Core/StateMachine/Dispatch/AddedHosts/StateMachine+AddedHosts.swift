@@ -108,7 +108,7 @@ extension StateMachine {
     if executions.slot(of: host.status.test).map({ executions[$0].phase }) != .waiting {
       let id = entry.nextID()
       var job = Job(name: OneOffJob.name(for: id), handler: Self.hostTestName)
-      (job.command, job.queue, job.priority) = ("true", Self.hostTestName, 1)
+      (job.command, job.queue, job.priority) = (Self.bootProbe, Self.hostTestName, 1)
       job.timeouts = Timeouts(attempt: .minutes(2), startWithin: Self.oneOffStartLimit)
       job.retry = RetryPolicy(onLost: .fail)
       var new = NewExecution(
@@ -139,9 +139,15 @@ extension StateMachine {
 
   /// Call this when a launcher has failed to start, follow or stop a running attempt.
   mutating func doubtHost(of slot: Int32, _ output: inout ApplyOutput) {
-    guard var host = hosts.added[executions[slot].addedHost], host.status.test == .none,
-      host.status.nextTest == nil
+    if let host = hosts.added[executions[slot].addedHost] { testSoon(host, &output) }
+  }
+
+  /// Does nothing if a test is under way, or if the host is away and is therefore tested repeatedly.
+  mutating func testSoon(_ host: AddedHost, _ output: inout ApplyOutput) {
+    guard host.status.test == .none, host.status.awaySince == nil,
+      host.status.nextTest ?? .distantFuture > time
     else { return }
+    var host = host
     host.status.nextTest = time
     hosts.added.set(host, named: host.name, &output)
   }
@@ -150,7 +156,7 @@ extension StateMachine {
   /// says nothing about the host, and is repeated.
   @inline(never)
   mutating func noteHostTest(
-    _ execution: LiveExecution, _ last: AttemptRecord, _ output: inout ApplyOutput
+    _ execution: LiveExecution, _ last: AttemptRecord, result: Bytes, _ output: inout ApplyOutput
   ) {
     guard var host = execution.placement?.required?.onlyHost.flatMap({ hosts.added[$0] }),
       host.status.test == execution.id
@@ -166,5 +172,8 @@ extension StateMachine {
     }
     hosts.added.set(host, named: host.name, &output)
     sessions.placementsChanged()
+    guard last.outcome == .completed, let next = noteBoot(of: host, result, &output) else { return }
+    host.status.nextTest = host.status.nextTest ?? next
+    hosts.added.set(host, named: host.name, &output)
   }
 }

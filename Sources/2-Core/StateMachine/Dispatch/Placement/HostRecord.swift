@@ -9,6 +9,8 @@ struct HostRecord: Hashable, Sendable {
     /// Jobs that were created or changed later do not run for this boot.
     var time: Instant
     var startedJobs: [RecordID] = []
+    /// The jobs that were due for this boot but could not start yet. An edit does not exclude them.
+    var heldJobs: [RecordID] = []
   }
 
   /// A host's entry in the list of hosts, from machine version 10 on.
@@ -30,6 +32,8 @@ struct HostRecord: Hashable, Sendable {
   /// name.
   var boots: [Boot] = []
   var listing: Listing?
+  /// The boot jobs of an added host at its last test. They are due for the next boot that a test finds.
+  var nextJobs: [RecordID] = []
 
   static let maxBoots = 8
 
@@ -37,13 +41,18 @@ struct HostRecord: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter()
-    record.byte(1)
+    // Only machine version 11 has the lists of format 2.
+    let hasLists = !nextJobs.isEmpty || boots.contains { !$0.heldJobs.isEmpty }
+    record.byte(hasLists ? 2 : 1)
     record.time(seen)
     record.number(boots.count)
     for boot in boots {
       record.hash(boot.id)
       record.time(boot.time)
       record.numbers(boot.startedJobs.map(\.rawValue))
+    }
+    for list in boots.map(\.heldJobs) + [nextJobs] where hasLists {
+      record.numbers(list.map(\.rawValue))
     }
     if let listing {
       record.text(listing.name)
@@ -58,13 +67,18 @@ struct HostRecord: Hashable, Sendable {
 
   init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     seen = record.time()
     for _ in 0..<record.items() {
       boots.append(
         Boot(
           id: record.hash(), time: record.time(), startedJobs: record.numbers().map { RecordID($0) }
         ))
+    }
+    if format == 2 {
+      for index in boots.indices { boots[index].heldJobs = record.numbers().map { RecordID($0) } }
+      nextJobs = record.numbers().map { RecordID($0) }
     }
     if !record.isAtEnd {
       listing = Listing(

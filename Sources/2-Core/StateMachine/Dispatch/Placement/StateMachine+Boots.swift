@@ -13,27 +13,76 @@ extension StateMachine {
   /// since the boot. It changes no state.
   func planBoot(of session: SessionState) throws(Refusal) -> BootPlan? {
     guard !session.capabilities.bootId.isEmpty else { return nil }
-    let id = Hash128(of: Bytes(session.capabilities.bootId.utf8))
+    // A new host may have been up for months, so its reported boot time is used. For a known host
+    // the cluster's time is used, because the host's clock may not be set yet.
+    let isNew = hosts[session.hostLabel]?.boots.isEmpty ?? true
+    let booted = isNew ? min(session.capabilities.bootTime ?? .epoch, time) : time
+    return try planBoot(Bytes(session.capabilities.bootId.utf8), at: booted, of: session)
+  }
+
+  private func planBoot(_ name: Bytes, at booted: Instant, of session: SessionState) throws(Refusal)
+    -> BootPlan
+  {
+    let id = Hash128(of: name)
     var record = hosts[session.hostLabel] ?? HostRecord()
     record.seen = time
     record.listing = listing(with: session)
-    // A new host may have been up for months, so its reported boot time is used. For a known host
-    // the cluster's time is used, because the host's clock may not be set yet.
-    let booted = record.boots.isEmpty ? min(session.capabilities.bootTime ?? .epoch, time) : time
-    var boot = record.boots.first { $0.id == id } ?? HostRecord.Boot(id: id, time: booted)
-    let started = Set(boot.startedJobs)
+    var boot =
+      record.boots.first { $0.id == id } ?? .init(id: id, time: booted, heldJobs: record.nextJobs)
+    let (started, held) = (Set(boot.startedJobs), Set(boot.heldJobs))
+    let all = jobs.order.filter { bootKind(of: $0) != nil && !jobs[job: $0].isDeleting }
+    let own = all.filter { job in bootKind(of: job).map { mayRun($0, on: session) } == true }
+    let owed = own.filter {
+      !started.contains(jobs[job: $0].id)
+        && (jobs[job: $0].updated <= boot.time || held.contains(jobs[job: $0].id))
+    }
     // The jobs of a host in maintenance start when that ends, and only for the last boot.
-    let due = (hosts.maintenance[session.hostLabel] == nil ? jobs.order : []).filter { job in
-      let current = jobs[job: job].current
-      return jobs[version: current].runsAtBoot && jobs[version: current].definition.isEnabled
-        && !jobs[job: job].isDeleting && jobs[job: job].updated <= boot.time
-        && !started.contains(jobs[job: job].id)
-        && mayRun(jobs.kindName(current, jobs[version: current].queue, nil), on: session)
-    }.prefix(StateMachine.maxBootJobs)
+    let isHeld = hosts.maintenance[session.hostLabel] != nil
+    let due = owed.prefix(isHeld ? 0 : StateMachine.maxBootJobs)
     guard entry.room >= due.count + StateMachine.margin else { throw .entryFull }
-    boot.startedJobs += due.map { jobs[job: $0].id }
+    func ids(_ slots: some Sequence<Int32>) -> [RecordID] { slots.map { jobs[job: $0].id } }
+    boot.startedJobs += ids(due)
+    let left = isHeld ? held.union(ids(owed)) : held.intersection(ids(all)).subtracting(ids(due))
+    (boot.heldJobs, record.nextJobs) = (left.sorted(), session.isStandIn ? ids(own) : [])
     record.boots = record.boots.filter { $0.id != id }.suffix(HostRecord.maxBoots - 1) + [boot]
     return BootPlan(host: session.hostLabel, record: record, jobs: Array(due))
+  }
+
+  /// Returns the job's kind of work, or nil unless it is an enabled boot job.
+  func bootKind(of job: Int32) -> ReadyIndex.KindName? {
+    let current = jobs[job: job].current
+    guard jobs[version: current].runsAtBoot, jobs[version: current].definition.isEnabled else {
+      return nil
+    }
+    return jobs.kindName(current, jobs[version: current].queue, nil)
+  }
+
+  /// The command of a connection test. Its result is the host's boot ID and its uptime in seconds.
+  static let bootProbe =
+    #"(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime && echo "\"$b ${u%%.*}\"" >&3) || true"#
+
+  /// Starts an added host's boot jobs, and returns when to look for its next boot, if any job needs that.
+  mutating func noteBoot(of host: AddedHost, _ result: Bytes, _ output: inout ApplyOutput)
+    -> Instant?
+  {
+    let words = result.split { " \"\n".utf8.contains($0) }
+    let kinds = jobs.order.compactMap(bootKind(of:))
+    guard words.count == 2, let uptime = UInt32(String(decoding: words[1], as: UTF8.self)),
+      !hasOwnWorker(host: host.name)
+    else { return nil }
+    let booted = max(time - TimeSpan.seconds(Int64(uptime)), .epoch)
+    if let plan = try? planBoot(Bytes(words[0]), at: booted, of: host.identity) {
+      start(plan, &output)
+    }
+    let isNeeded = kinds.contains { !addedHosts(selectedBy: $0, named: host.name).isEmpty }
+    // Each test is an execution, so a large fleet is limited to about one test per second.
+    return isNeeded ? time + .seconds(Int64(max(300, hosts.added.all.count))) : nil
+  }
+
+  /// Begins to look for the boots of the added hosts that a new version of a job selects.
+  mutating func watchBoots(for job: Int32, _ output: inout ApplyOutput) {
+    guard let kind = bootKind(of: job) else { return }
+    for host in addedHosts(selectedBy: kind) { testSoon(host, &output) }
   }
 
   /// The number of boot jobs that one entry has record ids for. Any others start when a worker on

@@ -84,7 +84,7 @@ extension StateMachine {
     noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, ended, &output) }
     if jobs[job: before.job].deletion != .none {
-      noteHostTest(before, ended.last, &output)
+      noteHostTest(before, ended.last, result: result, &output)
       settleDeletion(of: before.job, &output)
     }
     if before.schedule != .none, !keepsClaims { finishRun(before, state, &output) }
