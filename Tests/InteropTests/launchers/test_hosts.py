@@ -25,7 +25,11 @@ def start_sshd(name, address):
         call(*prefix, "ip", "address", "add", f"{own}/30", "dev", device)
         call(*prefix, "ip", "link", "set", device, "up")
     flags = f"-oAuthorizedKeysFile={TOP}/fleet-client.pub", "-oKexAlgorithms=curve25519-sha256"
-    call(*inside, "/usr/sbin/sshd", "-f", "/dev/null", "-h", TOP / "fleet-host", *flags)
+    boot = TOP / f"{name}.boot"
+    boot.write_text("first\n")
+    script = f'mount --bind {boot} /proc/sys/kernel/random/boot_id && exec /usr/sbin/sshd "$@"'
+    sshd = "unshare", "--mount", "sh", "-c", script, "sh"
+    call(*inside, *sshd, "-f", "/dev/null", "-h", TOP / "fleet-host", *flags)
     eventually("sshd listens", lambda: ":22 " in call(*inside, "ss", "-4ltn"))
 
 
@@ -83,3 +87,15 @@ class AddedHosts(unittest.TestCase):
         self.assertEqual(found["state"], "COMPLETED", found)
         expected = [f"{name} {HOSTS[name]}" for name in ("web1", "web2", "web2", "web3")]
         self.assertEqual(TRACE.read_text().splitlines(), expected)
+        self.check_boot_job()
+
+    def check_boot_job(self):
+        ctl, booted = self.cluster.ctl, SHARED / "booted"
+        command = f"cat /proc/sys/kernel/random/boot_id >>{booted}"
+        ctl("job", "create", "warm", "--at-boot", "--on", "web1", "--command", command)
+        # An update tests the host without waiting for the next periodic test.
+        ctl("host", "update", "web1")
+        (TOP / "web1.boot").write_text("second\n")
+        ctl("host", "update", "web1")
+        eventually("the boot job runs", lambda: booted.exists() and booted.read_text(), 60)
+        self.assertEqual(booted.read_text(), "second\n")
