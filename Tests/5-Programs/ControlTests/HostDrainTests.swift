@@ -9,11 +9,23 @@ import Units
     var since = Instant.epoch
     do {
       return try HostDrain.isSafe(
-        host, isLate: isLate, at: Instant(seconds: seconds), unhindered: &since)
+        host, own: ["step", "flow"], isLate: isLate, at: Instant(seconds: seconds),
+        unhindered: &since)
         ? "safe" : "wait"
     } catch {
       return error.status == .tryAgain ? "busy" : "ended"
     }
+  }
+
+  @Test func jobThatDrainsItsOwnHostWaitsOnlyForOtherWork() {
+    var host = Host(name: "a")
+    host.maintenance = Pause()
+    host.work = ["flow", "step", "other"].map { Host.Work(execution: $0) }
+    #expect(verdict(host) == "wait")
+    host.work[2].obstacle = "approval"
+    #expect(verdict(host) == "busy")
+    host.work.removeLast()
+    #expect(verdict(host) == "safe")
   }
 
   @Test func waitEndsOnlyWhenTheClusterSaysDrainedOrWaitingIsPointless() {

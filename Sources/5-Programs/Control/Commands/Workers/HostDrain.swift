@@ -59,6 +59,9 @@ struct HostDrain: ClusterCommand {
   private func follow(on cluster: Cluster, since start: Instant) async throws {
     Interruption.explain("host \(host) stays in maintenance; 'clusterctl host resume' ends that")
     var (answered, unhindered, shown) = (start, start, [Host.Work]())
+    let own = ["CARILLON_EXECUTION", "CARILLON_PARENT", "CARILLON_RUN"].compactMap {
+      Terminal.variable($0)
+    }
     while true {
       let now = TimeText.now()
       let isLate = cluster.limit.map { now - start >= $0 }
@@ -67,12 +70,14 @@ struct HostDrain: ClusterCommand {
           Methods.HostService.getHost, GetHostRequest(host: host),
           timeout: min(cluster.timeout, .seconds(3)))
         if seen.work != shown {
-          for work in seen.work {
+          for work in seen.work where !own.contains(work.execution) {
             Terminal.printError("waiting for \(HostText.line(work, now: now))")
           }
         }
         (answered, shown) = (now, seen.work)
-        if try Self.isSafe(seen, isLate: isLate, at: now, unhindered: &unhindered) { return }
+        if try Self.isSafe(seen, own: own, isLate: isLate, at: now, unhindered: &unhindered) {
+          return
+        }
       } catch let problem as Problem where problem.isUnanswered && answered != now {
         if isLate ?? (now - answered >= DrainWatch.patience) { throw problem }
       }
@@ -82,16 +87,21 @@ struct HostDrain: ClusterCommand {
 
   /// Throws if there is no point in waiting any longer.
   /// - Parameters:
+  ///   - own: the execution and the flows that run this command, which must not wait for themselves.
   ///   - isLate: whether `--timeout` has passed, or nil without that option.
   ///   - unhindered: when some of the work could last make progress.
-  static func isSafe(_ host: Host, isLate: Bool?, at now: Instant, unhindered: inout Instant)
+  static func isSafe(
+    _ host: Host, own: [String] = [], isLate: Bool?, at now: Instant, unhindered: inout Instant
+  )
     throws(Problem) -> Bool
   {
     guard host.maintenance != nil else {
       throw Problem(
         "host \(host.name) accepts work again: its maintenance has ended", status: .failed)
     }
-    if host.work.isEmpty || host.work.contains(where: \.obstacle.isEmpty) { unhindered = now }
+    let others = host.work.filter { !own.contains($0.execution) }
+    if others.isEmpty, !host.work.isEmpty { return true }
+    if others.isEmpty || others.contains(where: \.obstacle.isEmpty) { unhindered = now }
     guard !host.drained, isLate ?? (now - unhindered >= DrainWatch.patience) else {
       return host.drained
     }
