@@ -12,6 +12,7 @@ struct JobService {
     typealias Method = Methods.JobService
     JobWrites(context: context).register(into: &router)
     JobVersionService(context: context).register(into: &router)
+    context.registerWrite(&router, Method.renameJob, .renameJob)
     context.registerWrite(&router, Method.deleteJob, .deleteJob)
     context.registerWrite(&router, Method.enableJob, .enableJob)
     context.registerWrite(&router, Method.disableJob, .disableJob)

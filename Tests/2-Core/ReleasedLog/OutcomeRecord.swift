@@ -35,7 +35,7 @@ public enum OutcomeRecord {
   /// there cannot hide a changed answer.
   private static func answerRules(of kind: CommandKind) -> MessageRules? {
     switch kind {
-    case .createJob, .updateJob, .enableJob, .disableJob, .rollbackJob: Job.rules
+    case .createJob, .updateJob, .enableJob, .disableJob, .rollbackJob, .renameJob: Job.rules
     case .executeJob, .cancelExecution, .approveExecution, .refuseExecution, .abandonExecution,
       .runCommand:
       Execution.rules

@@ -279,6 +279,16 @@ method(
     lambda w: edited(w) | {"version": 1},
     VERSION | {"expected_version": STALE, "validate_only": Acts(True, then=jobs)},
 )
+method(
+    "RenameJob",
+    lambda w: {"job": w.job, "new_name": f"{w.name}-new"},
+    {
+        "job": Acts(),
+        "new_name": Acts(),
+        "expected_version": STALE,
+        "validate_only": Acts(True, then=jobs),
+    },
+)
 method("GetJob", lambda w: {"job": w.job}, {"job": Acts()}, reads=True)
 method(
     "ListJobs",

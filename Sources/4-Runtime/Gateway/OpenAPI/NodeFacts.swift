@@ -23,7 +23,7 @@ enum NodeFacts {
     "AddHostRequest": ["host", "connection"], "HostConnection": ["launcher"],
     "ResolveSecretsRequest": ["execution"], "RunCommandRequest": ["command"],
     "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
-    "AcknowledgeIncidentRequest": ["incident"],
+    "AcknowledgeIncidentRequest": ["incident"], "RenameJobRequest": ["new_name"],
   ]
 
   /// Maps a method to the fields of its resource that only this method requires.

@@ -84,6 +84,7 @@ extension Denial {
     case "CancelExecution": "cancelling this execution"
     case "CancelExecutions": "cancelling several executions at once"
     case "TraceEvent": "viewing causes and effects"
+    case "RenameJob": "renaming a job, which also changes the flows that run it,"
     case "UpdateJob", "RollbackJob": "changing a job"
     case "AcknowledgeIncident": "acknowledging this incident"
     case "CreateSilence", "DeleteSilence": "managing this silence"

@@ -25,6 +25,7 @@ extension Refusal {
     case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
+    case .rename(let obstacle, let job, let subject): obstacle.sentence(job: job, subject: subject)
     case .revision(let refusal): refusal.sentence
     case .foreignSession:
       "this session belongs to another principal (user or worker): open a new session"

@@ -8,7 +8,7 @@ struct JobCommand: AsyncParsableCommand {
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobRun.self, JobLogs.self,
       JobEnable.self, JobDisable.self, JobOutcomes.self, JobExport.self, JobApply.self,
-      JobHistoryList.self, JobRollBack.self, JobDelete.self,
+      JobHistoryList.self, JobRollBack.self, JobRenameCommand.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 

@@ -100,3 +100,29 @@ struct JobRollBack: ClusterCommand {
       Methods.JobService.getJobVersion, GetJobVersionRequest(job: job, version: version))
   }
 }
+
+struct JobRenameCommand: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "rename", abstract: "Rename a job, and keep its schedules, versions and runs.",
+    discussion: """
+      Flows and consumers that run the job follow the rename. Programs and job files do not, so change \
+      the name there afterwards.
+
+      Examples:
+        clusterctl job rename backup db-backup
+        clusterctl job rename backup db-backup --dry-run
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The name or ID of the job.", completion: Completion.jobs) var job: String
+  @Argument(help: "The new name.") var newName: String
+  @Flag(help: "Show what the rename would affect, without changing anything.") var dryRun = false
+
+  func run(on cluster: Cluster) async throws {
+    let renamed: Job = try await cluster.write(
+      Methods.JobService.renameJob, RenameJobRequest(job: job, newName: newName, validateOnly: dryRun))
+    Printer(format: cluster.output).object(renamed, name: renamed.name) {
+      ["job \(job) \(dryRun ? "would be " : "")renamed to \(renamed.name)"]
+    }
+  }
+}

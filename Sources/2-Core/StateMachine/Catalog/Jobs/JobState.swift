@@ -29,6 +29,8 @@ struct JobState: Sendable {
   var isAttached = false
   /// The owner that a client set when it applied a set of jobs, or empty.
   var owner = ""
+  /// Oldest first.
+  var renames: [JobRename] = []
   var deletion = Deletion.none
   /// Whether a job file disabled the job, and no user has disabled it since.
   var isDisabledByFile = false
@@ -167,7 +169,13 @@ struct JobState: Sendable {
   /// Encodes the job with its newest definition, whose version number is the job's.
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
-    record.byte((isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2))
+    record.byte((isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8))
+    if !renames.isEmpty { record.number(renames.count) }
+    for rename in renames {
+      record.id(rename.id)
+      record.number(rename.version)
+      for name in [rename.old, rename.new] { record.text(name) }
+    }
     if let valueAuthors { record.texts(valueAuthors.value) }
     record.number(number)
     record.time(created)
@@ -203,9 +211,13 @@ struct JobState: Sendable {
     _ id: RecordID, _ bytes: Bytes
   ) -> (job: JobState, definition: JobDefinition)? {
     var record = RecordReader(bytes)
-    let format = record.byte()
+    let head = record.byte()
+    let format = head & ~8
     guard (1...4).contains(format) else { return nil }
     var job = JobState()
+    job.renames = (0..<(head == format ? 0 : record.items())).map { _ in
+      JobRename(id: record.id(), version: record.number(), old: record.text(), new: record.text())
+    }
     job.isDisabledByFile = format == 2 || format == 4
     if format > 2 { job.valueAuthors = Boxed(record.texts()) }
     job.id = id

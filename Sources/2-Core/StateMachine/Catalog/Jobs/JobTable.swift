@@ -211,10 +211,19 @@ struct JobTable: Sendable {
     }
     names[job.name] = slot
     ids[job.id] = slot
+    for rename in job.renames { directory.renamed.add(rename, of: job.id) }
     if job.isUnlisted { hiddenCount += 1 }
     // New jobs have the highest id, and the loader reads jobs in the order of their ids.
     order.append(slot)
     return slot
+  }
+
+  /// The caller must then add the version that has the new name.
+  mutating func add(_ rename: JobRename, to slot: Int32) {
+    jobs[Int(slot)].renames.append(rename)
+    guard rename.id != .none else { return }
+    (names[rename.old], names[rename.new], jobs[Int(slot)].name) = (nil, slot, rename.new)
+    directory.add(rename, of: jobs[Int(slot)].id)
   }
 
   mutating func remove(_ slot: Int32) {

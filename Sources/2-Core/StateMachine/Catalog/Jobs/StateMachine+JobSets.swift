@@ -37,6 +37,7 @@ extension StateMachine {
       let restores = restoredJob(named: job.name, by: request) != nil
       plans.append(try plan(normalized, with: wanted[job.name], restores: restores, path))
     }
+    try checkFormerNames(in: request, for: command.principal)
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 && !isWhole {
       throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))

@@ -151,7 +151,7 @@ extension StateMachine {
     addVersion(slot, previous.definition, after: previous, &output)
   }
 
-  private mutating func addVersion(
+  mutating func addVersion(
     _ slot: Int32, _ definition: JobDefinition, after previous: JobSnapshot,
     _ output: inout ApplyOutput
   ) {
@@ -281,6 +281,9 @@ extension StateMachine {
     noticeState.silences.remove(job: id, &output)
     if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
+      for rename in jobs[job: slot].renames where rename.id != .none {
+        output.put(ExecutionIndex.key(removedJob: rename.old), [1])
+      }
     }
     for version in versionsInOrder(of: slot) where version != jobs[job: slot].current {
       output.delete(Keys.key(.jobVersion, id.rawValue, jobs[version: version].number))

@@ -131,7 +131,8 @@ extension StateMachine {
       return nil
     }
     let known = (jobs.version(number, of: job) ?? same).map { jobs[version: $0].definition }
-    guard let definition = known ?? options.definitions[id, number] else { throw gone }
+    let stored = options.definitions[id, number]?.following(jobs[job: job].renames, after: number)
+    guard let definition = known ?? stored else { throw gone }
     let name = jobs[job: job].name
     guard mayRun(definition, of: job, principal) else {
       throw .revision(RevisionRefusal(.notPermitted, job: name, version: number))

@@ -105,7 +105,9 @@ struct RunComparison: Sendable {
     .read(
       [success, run].map { .get(Keys.key(.flowArchive, $0.id)) },
       QueryRun { found in
-        let members = found.map { $0.first.flatMap { FlowArchive.decode($0.value) } ?? [] }
+        let members = zip(found, [success.id, run.id]).map { records, id in
+          visibility.renamed.current(records.first.flatMap { FlowArchive.decode($0.value) } ?? [], in: id)
+        }
         let (old, new) = (members[0].endedByJob, (openMembers ?? members[1]).endedByJob)
         return compareFailedPart(of: run, among: members[0]) { comparison in
           let pairs = new.sorted { $0.value < $1.value }.compactMap { job, id in
@@ -142,7 +144,8 @@ struct RunComparison: Sendable {
     return RunFacts.read(id) { part in
       guard let part, visibility.shows(job: part.job) else { return next(incomplete) }
       let fallback = part.job == run.job ? nil : part.context?.lastSuccess
-      guard let other = members.execution(at: failed.path[...], ofJob: part.jobName) ?? fallback,
+      let name = visibility.renamed.latest[part.job]?.new ?? part.jobName
+      guard let other = members.execution(at: failed.path[...], ofJob: name) ?? fallback,
         other != .none
       else { return next(self) }
       return RunFacts.read(other) { before in
@@ -174,7 +177,7 @@ struct RunComparison: Sendable {
     ]
     return .read(old == new ? [] : reads[...], perRound: reads.count) { found in
       var comparison = self
-      comparison.comparedJobs.insert(after.jobName)
+      comparison.comparedJobs.insert(visibility.renamed.latest[after.job]?.new ?? after.jobName)
       if !found.isEmpty { comparison.addDefinition(of: after.jobName, found) }
       comparison.addSecrets(before, after)
       comparison.addHost(before, after)

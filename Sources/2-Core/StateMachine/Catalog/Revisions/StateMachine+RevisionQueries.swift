@@ -62,8 +62,8 @@ extension StateMachine {
   func getJobVersion(_ request: GetJobVersionRequest, _ visibility: Visibility) throws(Refusal)
     -> QueryStep
   {
-    try readRevision(request.version, of: request.job, visibility) { revision, current in
-      var message = revision.message
+    try readRevision(request.version, of: request.job, visibility) { revision, original, current in
+      var message = original
       message.job = revision.snapshot.effective
       message.schedules = (revision.snapshot.schedules ?? []).map { Rendering.definition(of: $0) }
       if let current, message.schedulesRecorded {
@@ -73,10 +73,10 @@ extension StateMachine {
     }
   }
 
-  /// Passes a version to `answer`, ready to be restored, together with the job's newest version.
+  /// Passes a version to `answer`, ready to be restored, with its description and the newest version.
   func readRevision(
     _ number: UInt64, of text: String, _ visibility: Visibility,
-    answer: @escaping @Sendable (RevisionRecord, JobSnapshot?) -> Bytes
+    answer: @escaping @Sendable (RevisionRecord, JobRevision, JobSnapshot?) -> Bytes
   ) throws(Refusal) -> QueryStep {
     let job = try versionedJob(text, visibility)
     guard number > 0 else { throw .required("version") }
@@ -84,6 +84,7 @@ extension StateMachine {
       throw .revision(RevisionRefusal(.unknown, job: job.name, version: number))
     }
     let current = jobs.slot(of: job.id).map { fullSnapshot(ofJob: $0) }
+    let renames = jobs.slot(of: job.id).map { jobs[job: $0].renames } ?? []
     return .read(
       [
         .get(RevisionRecord.key(job.id, number)),
@@ -98,7 +99,9 @@ extension StateMachine {
           let later = found[1].compactMap { RevisionRecord($0) }.filter { $0.number > number }
           revision.prepareSchedules(current: current, later: later)
         }
-        return .answer(answer(revision, current))
+        let original = revision.message
+        revision.snapshot.definition = revision.snapshot.definition.following(renames, after: number)
+        return .answer(answer(revision, original, current))
       })
   }
 
@@ -113,7 +116,7 @@ extension StateMachine {
       let definition = jobs[version: effectiveVersion(of: slot)].definition
       return .answer(definition.message(for: executions[slot].options))
     }
-    if let job = jobs.slot(named: execution.job), jobs[job: job].id < id,
+    if let job = jobs.slot(named: execution.job), jobs[job: job].id < id, jobs[job: job].renames.isEmpty,
       let known = jobs.version(execution.jobVersion, of: job)
         ?? newestVersion(like: execution, job),
       execution.step.isEmpty

@@ -8,7 +8,7 @@ extension StateMachine {
   func adminOnlyItems(of kind: CommandKind, in scope: CommandScope) -> [CommandScope.Item] {
     switch kind {
     case .createJob, .updateJob, .rollbackJob, .applyJobs, .applyModule, .createSchedule,
-      .updateSchedule, .deleteSchedule:
+      .updateSchedule, .deleteSchedule, .renameJob:
       let reserved = Set(
         secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
       return scope.items.map(\.target.module).filter(reserved.contains).map {

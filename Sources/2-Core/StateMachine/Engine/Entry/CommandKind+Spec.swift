@@ -8,6 +8,7 @@ extension CommandKind {
     switch self {
     case .createJob: Spec("CreateJob", .operator, Job.rules, [.grows, .changesDefinitions])
     case .updateJob: Spec("UpdateJob", .operator, Job.rules, [.grows, .changesDefinitions])
+    case .renameJob: Spec("RenameJob", .operator, Job.rules, [.grows, .changesDefinitions])
     case .rollbackJob: Spec("RollbackJob", .operator, Job.rules, [.grows, .changesDefinitions])
     case .deleteJob: Spec("DeleteJob", .admin, nil, .changesDefinitions)
     case .enableJob: Spec("EnableJob", .operator, Job.rules, [])

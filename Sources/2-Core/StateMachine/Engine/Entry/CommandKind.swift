@@ -14,6 +14,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case applyJobs = 7
   /// `JobRollback`, proposed by `Services` after it has read the version to restore.
   case rollbackJob = 331
+  case renameJob = 332
 
   // Schedules.
   case createSchedule = 20

@@ -40,6 +40,7 @@ extension StateMachine {
     switch command.kind {
     case .createJob: try createJob(command.request(), command, &output)
     case .updateJob: try updateJob(command.request(), command, &output)
+    case .renameJob: try renameJob(command.request(), command, &output)
     case .rollbackJob: try rollbackJob(command, &output)
     case .deleteJob: try deleteJob(command.request(), command, &output)
     case .enableJob: try enableJob(command.request(), command, &output)

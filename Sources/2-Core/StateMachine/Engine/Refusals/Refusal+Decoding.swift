@@ -121,6 +121,7 @@ extension Refusal {
     case 194: self = .calendar(CalendarRefusal(from: &record))
     case 195: self = .host(HostRefusal(from: &record))
     case 196: self = .gate(GateRefusal(from: &record))
+    case 205: self = .rename(record.value(), job: record.text(), subject: record.text())
     case 206: self = .revision(RevisionRefusal(from: &record))
     default: return nil
     }

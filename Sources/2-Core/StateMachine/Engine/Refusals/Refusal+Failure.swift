@@ -62,6 +62,7 @@ extension Refusal {
     case .calendar(let refusal): refusal.status
     case .host(let refusal): refusal.status
     case .approval(let refusal): refusal.status
+    case .rename: (.failedPrecondition, .nameInvalid)
     case .revision(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)

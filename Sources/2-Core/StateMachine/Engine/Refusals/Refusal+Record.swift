@@ -104,6 +104,10 @@ extension Refusal {
     case .host(let refusal):
       record.number(195)
       refusal.write(to: &record)
+    case .rename(let obstacle, let job, let subject):
+      record.number(205)
+      record.byte(obstacle.rawValue)
+      for name in [job, subject] { record.shortText(name) }
     case .revision(let refusal):
       record.number(206)
       refusal.write(to: &record)

@@ -122,6 +122,7 @@ public enum Refusal: Error, Hashable, Sendable {
   indirect case calendar(CalendarRefusal)
   indirect case host(HostRefusal)
   indirect case revision(RevisionRefusal)
+  indirect case rename(RenameObstacle, job: String, subject: String)
 
   // MARK: Limits of the cluster
   /// The entry has no record ids left for the records that the command creates.

@@ -86,6 +86,15 @@ public struct EventMatcher: Sendable, Hashable {
     return predicate.matches(event, work: &work)
   }
 
+  /// Returns whether the filter mentions only one of two job names in the fields that name a job.
+  func separates(_ old: String, _ new: String) -> Bool {
+    let terms = predicate.terms.filter { ["key", "source", "payload.job"].contains($0.field) }
+    let patterns = [filter.key, filter.source] + terms.map { $0.op == .has ? "*\($0.text)*" : $0.text }
+    // The key of a schedule's event is JOB/SCHEDULE.
+    let jobs = patterns.map { String(decoding: $0.utf8.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self) }
+    return jobs.contains { Glob.matches($0, old) } != jobs.contains { Glob.matches($0, new) }
+  }
+
   func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }
 
   /// Compares bytes, because strings that are equivalent in Unicode can still select different

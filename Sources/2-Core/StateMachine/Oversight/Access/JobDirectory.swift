@@ -7,6 +7,7 @@ struct JobDirectory: Sendable {
   private var targets: [RecordID: AccessTarget] = [:]
   private var ids: [String: RecordID] = [:]
   private var withNotSelfRule: Set<RecordID> = []
+  var renamed = RenamedJobs()
 
   /// Whether any job bars its requesters from approving.
   var hasNotSelfRule: Bool { !withNotSelfRule.isEmpty }
@@ -20,7 +21,14 @@ struct JobDirectory: Sendable {
     ids[target.name] = id
   }
 
+  mutating func add(_ rename: JobRename, of id: RecordID) {
+    renamed.add(rename, of: id)
+    (ids[rename.old], ids[rename.new]) = (nil, id)
+    targets[id]?.name = rename.new
+  }
+
   mutating func remove(_ id: RecordID) {
+    renamed.remove(id)
     withNotSelfRule.remove(id)
     if let target = targets.removeValue(forKey: id) { ids[target.name] = nil }
   }
@@ -28,10 +36,11 @@ struct JobDirectory: Sendable {
   /// Records left over from a deleted job belong to the cluster.
   func target(of job: RecordID) -> AccessTarget { targets[job] ?? .cluster }
 
-  /// Returns the target of the job that a record names. A job that is newer than the record is a
-  /// different job with the same name, so it does not count.
+  /// Returns the target of the job that a record names. A job that got the name after the record was
+  /// created is a different job, so it does not count.
   func target(named name: String, in record: RecordID) -> AccessTarget {
-    guard let id = ids[name], id < record else { return .cluster }
+    if let id = renamed.job(named: name, in: record) { return target(of: id) }
+    guard let id = ids[name], renamed.latest[id]?.id ?? id < record else { return .cluster }
     return target(of: id)
   }
 }

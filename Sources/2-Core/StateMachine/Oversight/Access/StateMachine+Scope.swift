@@ -21,6 +21,7 @@ extension StateMachine {
       let request = try read(UpdateJobRequest.self)
       return CommandScope(updating(request)).adding(
         codeItems(of: request) + scheduleItems(of: command))
+    case .renameJob: return scope(renaming: try read(RenameJobRequest.self).job)
     case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
     case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
     case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]

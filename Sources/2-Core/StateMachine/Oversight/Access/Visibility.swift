@@ -10,6 +10,7 @@ public struct Visibility: Sendable {
   private let jobs: JobDirectory
   private let role: Access.Role
   private var showsRunnableJobs = false
+  let renamed: RenamedJobs
   /// Whether any records are hidden from the principal.
   public let isLimited: Bool
   /// Whether the principal may see session ids and fencing tokens.
@@ -22,6 +23,7 @@ public struct Visibility: Sendable {
   init(_ rights: AccessRights, _ jobs: JobDirectory, role: Access.Role = .viewer) {
     self.rights = rights
     self.role = role
+    renamed = jobs.renamed
     isLimited = !rights.hasEverywhere(role)
     self.jobs = isLimited ? jobs : JobDirectory()
     showsSessions = rights.hasEverywhere(.operator)
@@ -138,9 +140,11 @@ public struct Visibility: Sendable {
       execution.attempts[index].token = 0
     }
     // As in GetFlow, a part of a hidden job shows only its place in this flow and its state.
-    if isLimited, let part = execution.failedPart, let id = RecordID(text: part.execution),
-      !shows(jobNamed: part.job, in: id)
-    {
+    guard let part = execution.failedPart, let id = RecordID(text: part.execution) else {
+      return execution
+    }
+    execution.failedPart?.job = renamed.current(part.job, in: id)
+    if !shows(jobNamed: part.job, in: id) {
       execution.failedPart = FailedPart(
         path: String(part.path.prefix { $0 != "/" }), state: part.state)
     }
@@ -162,7 +166,7 @@ public struct Visibility: Sendable {
 extension StateMachine {
   /// - Parameter principal: Nil for the node itself, which sees everything.
   public func visibility(for principal: String?, as role: Access.Role = .viewer) -> Visibility {
-    guard access.isOn, let principal else { return .all }
+    guard access.isOn, let principal else { return Visibility(.all, jobs.directory) }
     return Visibility(access.grantedRights(of: principal), jobs.directory, role: role)
   }
 }

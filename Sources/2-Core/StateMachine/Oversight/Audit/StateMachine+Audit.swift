@@ -45,6 +45,7 @@ extension StateMachine {
       case .drainHost: try (command.request() as DrainHostRequest).note
       case .drainWorker: try (command.request() as DrainWorkerRequest).note
       case .disableJob: try (command.request() as DisableJobRequest).note
+      case .renameJob: "new_name=\(try (command.request() as RenameJobRequest).newName)"
       case .rollbackJob: "version=\(try JobRollback(command).restored)"
       case .applyJobs where version.follows(.auditValues):
         try (command.request() as ApplyJobsRequest).commit

@@ -8,8 +8,8 @@ extension StateMachine {
     guard let slot = executions.slot(of: id) else {
       return .read(
         ExecutionReads.ended(id),
-        QueryRun { found throws(Failure) in
-          try ExecutionReads.second(id, found, withPayload: withPayload)
+        QueryRun { [renamed = jobs.directory.renamed] found throws(Failure) in
+          try ExecutionReads.second(id, found, renamed, withPayload: withPayload)
         })
     }
     let base = Rendering.live(self, id)
@@ -26,6 +26,7 @@ extension StateMachine {
           let creation = NewExecutionRecord(job: job, id: id, record.value)
         {
           Rendering.fill(&execution, creation)
+          execution.job = base.job
           if creation.payload == nil, let payload = shared ?? found[1].first?.value {
             execution.payload = payload
           }
@@ -135,7 +136,7 @@ enum ExecutionReads {
 
   /// The second round of reads for an ended execution. The first round found its job.
   static func second(
-    _ id: RecordID, _ found: QueryRun.Found, withPayload: Bool
+    _ id: RecordID, _ found: QueryRun.Found, _ renamed: RenamedJobs, withPayload: Bool
   ) throws(Failure) -> QueryStep {
     let ended = try finished(id, found)
     var attempts = found.count > 1 ? attempts(found[1]) : []
@@ -162,6 +163,7 @@ enum ExecutionReads {
           if !withPayload { execution.payload = [] }
         }
         Rendering.fill(&execution, ended)
+        if let rename = renamed.latest[ended.job] { execution.job = rename.new }
         if ended.result == nil, let result = found[2].first { execution.result = result.value }
         if !withPayload { execution.result = [] }
         execution.attempts = known

@@ -7,6 +7,8 @@ private struct FlowListing: Sendable {
   let page: Page
   let maxDepth: UInt32
   let visibility: Visibility
+  /// A kept member has the name that its job had when this run was created.
+  let run: RecordID
   var nodes: [FlowNode] = []
   /// The position of the next node. The requested execution has position 0.
   var position: UInt64 = 1
@@ -23,7 +25,8 @@ private struct FlowListing: Sendable {
       let below =
         member.execution == .none
         ? [] : machine?.shownMembers(below: member.execution) ?? member.inner
-      let isShown = visibility.shows(jobNamed: member.job, in: max(member.execution, parent))
+      let written = max(member.execution, parent, run)
+      let isShown = visibility.shows(jobNamed: member.job, in: written)
       if position >= page.after {
         var node = FlowNode(parent: parent.text, depth: depth)
         node.moreChildren = depth == maxDepth && !below.isEmpty
@@ -31,6 +34,7 @@ private struct FlowListing: Sendable {
         node.kept = isKept || member.isKept
         node.itemNumber = member.kind == .items ? UInt32(clamping: index + 1) : 0
         describe(member, in: &node, isShown: isShown, machine)
+        if isShown, machine == nil { node.execution?.job = visibility.renamed.current(member.job, in: written) }
         nodes.append(node)
       }
       position += 1
@@ -104,7 +108,7 @@ extension StateMachine {
       request.pageSize == 0 ? UInt32(Page.maximum) : request.pageSize, request.pageToken, "", "",
       fields: [],
       path: "flow \(id) \(request.depth)")
-    var listing = FlowListing(page: page, maxDepth: request.depth, visibility: visibility)
+    var listing = FlowListing(page: page, maxDepth: request.depth, visibility: visibility, run: id)
     if let flow = flows[id] {
       listing.add(shownMembers(of: flow, id), of: id, depth: 1, isKept: false, self)
     }

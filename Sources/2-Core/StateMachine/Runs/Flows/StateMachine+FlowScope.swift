@@ -24,7 +24,7 @@ extension StateMachine {
     case .enqueueBatch:
       options = try read(EnqueueBatchRequest.self).requests.compactMap { try? FlowOptions($0, "") }
     case .enqueueItems: options = try command.decode(EnqueueItemsCommand.init).flowOptions
-    case .requeue: options = try command.decode(RequeueCommand.init).sources.map(\.archivedFlow)
+    case .requeue: options = try command.decode(RequeueCommand.init).sources.map(archivedFlow)
     case .executeJob, .triggerSchedule, .createSchedule, .updateSchedule, .startBackfill: break
     case .createConsumer, .updateConsumer, .seekConsumer, .startReplay, .startRequeueEvents:
       guard version.follows(.rightsFollowWork) else { return CommandScope([]) }
@@ -107,16 +107,14 @@ extension StateMachine {
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
     guard access.isOn, version.follows(.flows) else { return true }
     let rights = access.rights(of: principal)
-    return flowItems(of: [source.job.text], [source.archivedFlow]).allSatisfy {
+    return flowItems(of: [source.job.text], [archivedFlow(of: source)]).allSatisfy {
       rights.has(.operator, over: $0.target)
     }
   }
-}
 
-extension RequeueSource {
-  fileprivate var archivedFlow: FlowOptions {
+  func archivedFlow(of source: RequeueSource) -> FlowOptions {
     var options = FlowOptions()
-    options.plan = FlowArchive.decode(archive) ?? []
+    options.plan = jobs.directory.renamed.current(FlowArchive.decode(source.archive) ?? [], in: source.execution)
     return options
   }
 }

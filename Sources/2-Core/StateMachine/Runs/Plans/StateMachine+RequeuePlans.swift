@@ -24,7 +24,7 @@ extension StateMachine {
     let planner = RequeuePlanner(self, job: jobs[job: new.job].name, definition, options)
     guard planner.kind != .children || !source.archive.isEmpty else { return nil }
     let (earlier, store) = (
-      FlowArchive.decode(source.archive) ?? [], flows.results.store(of: source.execution)
+      archivedFlow(of: source).plan, flows.results.store(of: source.execution)
     )
     let hasSucceeded = store == nil && !earlier.isEmpty || FlowArchive.hasSucceeded(source.archive)
     let restarts = source.restartsFlow || hasSucceeded && from.isEmpty

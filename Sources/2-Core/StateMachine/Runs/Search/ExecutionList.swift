@@ -54,7 +54,8 @@ struct ExecutionList: Sendable {
         &message, live.execution, queue: live.queue, version: live.version, at: time)
     }
     if let ended = execution.ended { Rendering.fill(&message, ended) }
-    if visibility.isLimited { message = visibility.view(of: message) }
+    if let rename = visibility.renamed.latest[execution.job] { message.job = rename.new }
+    if visibility.isLimited || !visibility.renamed.latest.isEmpty { message = visibility.view(of: message) }
     if !withPayloads {
       message.payload = []
       message.result = []

@@ -1,0 +1,83 @@
+import Messages
+import Units
+
+/// A change of a job's own name, or of the name of a job that its steps run.
+struct JobRename: Hashable, Sendable {
+  /// Records with a lower id have the old name. It is `none` if the job of a step was renamed.
+  var id: RecordID
+  /// The first version that has the new name.
+  var version: UInt64
+  var old: String
+  var new: String
+}
+
+extension JobDefinition {
+  /// Returns the definition of version `number` with the names that were changed after that version.
+  func following(_ renames: [JobRename], after number: UInt64) -> JobDefinition {
+    var result = self
+    for rename in renames where rename.version > number {
+      var job = result.message
+      if rename.id != .none { (result.name, job.name) = (rename.new, rename.new) }
+      for (index, step) in job.steps.enumerated() where step.runsJob && step.jobName == rename.old {
+        job.steps[index].job = rename.new == step.name ? "" : rename.new
+      }
+      result.resource = job.encoded()
+    }
+    return result
+  }
+
+  func hasStep(running job: String) -> Bool { steps.contains { $0.runsJob && $0.jobName == job } }
+}
+
+/// Resolves the job names in stored records, which a rename does not rewrite (decision 0084).
+struct RenamedJobs: Sendable {
+  /// The last rename of each job.
+  private(set) var latest: [RecordID: JobRename] = [:]
+  private var former: [String: [(job: RecordID, records: Range<RecordID>)]] = [:]
+
+  mutating func add(_ rename: JobRename, of job: RecordID) {
+    guard rename.id != .none else { return }
+    former[rename.old, default: []].append((job, (latest[job]?.id ?? job)..<rename.id))
+    latest[job] = rename
+  }
+
+  mutating func remove(_ job: RecordID) {
+    guard latest.removeValue(forKey: job) != nil else { return }
+    former = former.mapValues { $0.filter { $0.job != job } }.filter { !$0.value.isEmpty }
+  }
+
+  func jobs(formerlyNamed name: String) -> [RecordID] { former[name]?.map(\.job).sorted() ?? [] }
+
+  /// Returns the job that had the name when the record was created, if it has been renamed since.
+  func job(named name: String, in record: RecordID) -> RecordID? {
+    former[name]?.first { $0.records.contains(record) }?.job
+  }
+
+  func current(_ name: String, in record: RecordID) -> String {
+    job(named: name, in: record).flatMap { latest[$0]?.new } ?? name
+  }
+
+  /// Returns the archived members of a run with the current names of their jobs.
+  func current(_ members: [FlowMember], in run: RecordID) -> [FlowMember] {
+    guard !latest.isEmpty else { return members }
+    return members.map { old in
+      var (member, id) = (old, max(old.execution, run))
+      (member.job, member.inner) = (current(old.job, in: id), current(old.inner, in: id))
+      if old.kind == .children, member.job != old.job,
+        var request = try? EnqueueRequest(decoding: old.input)
+      {
+        request.job = member.job
+        member.input = request.encoded()
+      }
+      return member
+    }
+  }
+}
+
+/// What depends on a job's name and cannot follow a rename.
+public enum RenameObstacle: UInt8, Hashable, Sendable, CaseIterable {
+  case manifest = 1
+  case binding, step, liveFlow, freeze, listener, consumer, alert, hold, operation
+  /// A set of jobs still has the old name.
+  case outdatedSet
+}

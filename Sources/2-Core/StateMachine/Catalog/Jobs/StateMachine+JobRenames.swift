@@ -1,0 +1,163 @@
+import Messages
+import Units
+
+/// Renames a job. Everything that refers to the job either follows, or prevents the rename (decision 0084).
+extension StateMachine {
+  private static let maxRenames = 1_000
+
+  mutating func renameJob(
+    _ request: RenameJobRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let slot = try editableJob(request.job, "job")
+    try expect(request.expectedVersion, of: slot)
+    let (id, old, new) = (jobs[job: slot].id, jobs[job: slot].name, request.newName)
+    if let refusal = Names.refuse(job: new, "new_name", at: version) { throw refusal }
+    if let other = jobs.slot(nameOrID: new) { throw .exists(.job, name: new, id: jobs[job: other].id) }
+    if let (obstacle, name) = obstacle(toRenaming: slot, to: new) {
+      let role: Access.Role = obstacle == .binding ? .admin : .viewer
+      let isShown = access.rights(of: command.principal).hasEverywhere(role)
+      throw .rename(obstacle, job: old, subject: isShown ? name : "")
+    }
+    let changed = [slot] + flowJobs(running: old)
+    guard changed.allSatisfy({ jobs[job: $0].renames.count < Self.maxRenames }) else {
+      throw .tooMany("renames", count: Self.maxRenames + 1, maximum: Self.maxRenames)
+    }
+    guard entry.room > Self.margin + changed.count * recordsPerJobChange else { throw .entryFull }
+    if !request.validateOnly {
+      for job in changed {
+        let (previous, number) = (fullSnapshot(ofJob: job), jobs[job: job].number)
+        let rename = JobRename(
+          id: job == slot ? entry.nextID() : .none, version: number + 1, old: old, new: new)
+        jobs.add(rename, to: job)
+        jobs[job: job].definedAt = nil
+        // Unlike `update`, this keeps the authors of the steps and values, and so their rights.
+        addVersion(job, previous.definition.following([rename], after: number), after: previous, &output)
+        announceJob("job.updated", job, command.principal, &output)
+      }
+      for index in consumers.resources.all.indices where consumers[index].definition.job == id {
+        consumers.change(index) {
+          $0.definition.message.job = new
+          $0.definition.message.version += 1
+        }
+        consumers.resources.write(index, &output)
+      }
+    }
+    return answer(output) {
+      var job = Rendering.job(self, slot)
+      job.name = new
+      job.warnings += changed.dropFirst().prefix(20).map {
+        "the rename also changes the steps of flow '\(jobs[job: $0].name)'"
+      }
+      let owners = Set(changed.map { jobs[job: $0].owner }).subtracting([""]).sorted()
+      job.warnings += owners.prefix(20).map {
+        "the files or code of owner '\($0)' cannot be applied until you change '\(old)' to '\(new)' there"
+      }
+      job.warnings.append("programs and job files that use the name '\(old)' must be changed to '\(new)'")
+      return job.encoded()
+    }
+  }
+
+  /// A rename edits the flows that run the job. Only an admin may make a syncer's files outdated.
+  func scope(renaming name: String) -> CommandScope {
+    let own = CommandScope.Item(kind: .job, name: name, target: target(ofJob: name))
+    let changed = jobs.slot(nameOrID: name).map { [$0] + flowJobs(running: own.target.name) } ?? []
+    let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
+    return CommandScope([own]).adding(
+      changed.map {
+        CommandScope.Item(
+          kind: .job, name: "", target: jobs.directory.target(of: jobs[job: $0].id), isLookedUp: false,
+          role: synced.contains(jobs[job: $0].owner) ? .admin : nil)
+      })
+  }
+
+  /// Rejects a set that would create a renamed job again, and thereby prune it or run its work twice.
+  func checkFormerNames(in request: ApplyJobsRequest, for principal: String) throws(Refusal) {
+    for name in request.jobs.map(\.name) where jobs.slot(named: name) == nil {
+      for slot in jobs.directory.renamed.jobs(formerlyNamed: name).compactMap(jobs.slot(of:)) {
+        let job = jobs[job: slot]
+        guard job.isEditable, job.owner == request.owner,
+          !request.jobs.contains(where: { $0.name == job.name })
+        else { continue }
+        let isShown = visibility(for: principal).shows(job: job.id)
+        throw .rename(.outdatedSet, job: name, subject: isShown ? job.name : "")
+      }
+    }
+  }
+
+  private func flowJobs(running name: String) -> [Int32] {
+    jobs.order.filter {
+      jobs[job: $0].isEditable && jobs[version: jobs[job: $0].current].definition.hasStep(running: name)
+    }
+  }
+
+  private func obstacle(toRenaming slot: Int32, to new: String) -> (RenameObstacle, String)? {
+    let (job, old) = (jobs[job: slot], jobs[job: slot].name)
+    if job.isDeclared(by: job.module) { return (.manifest, moduleName(of: slot)) }
+    if let binding = binding(separating: target(ofJob: old), from: new) { return (.binding, binding) }
+    for module in modules.modules {
+      if module.definitions.contains(where: { $0.hasStep(running: old) }) { return (.manifest, module.name) }
+      if module.listeners.contains(where: { $0.options.matcher?.separates(old, new) == true }) {
+        return (.listener, module.name)
+      }
+    }
+    for consumer in consumers.resources.all where consumer.definition.matcher.separates(old, new) {
+      return (.consumer, consumer.name)
+    }
+    var after = self
+    after.jobs.add(JobRename(id: RecordID(.max), version: 0, old: old, new: new), to: slot)
+    let affected = flowJobs(running: old).filter { permitsStep(slot, of: $0) != after.permitsStep(slot, of: $0) }
+    if let flow = (flowJobs(running: new) + affected).first { return (.step, jobs[job: flow].name) }
+    let own = job.schedules.compactMap(schedules.index(of:))
+    for freeze in freezes.all where freeze.end > time {
+      let isSame = own.allSatisfy { covers(freeze, schedule: $0) == after.covers(freeze, schedule: $0) }
+      if !isSame || covers(freeze, job: slot) != after.covers(freeze, job: slot) {
+        return (.freeze, freeze.id.text)
+      }
+    }
+    if let flow = liveFlow(using: old) ?? liveFlow(using: new) { return (.liveFlow, flow) }
+    // A pager knows its alerts by the job's name, and could not be told that they have ended.
+    if let alerts = noticeState.incidents.sources[job.id],
+      !alerts.open.isEmpty || alerts.deliveries.contains(where: { $0.phase != .closed })
+    {
+      return (.alert, "")
+    }
+    if holds.contains(where: { $0.job == old }) { return (.hold, "") }
+    return operations.running.first { id in
+      [old, new].contains { Glob.matches("*\($0)*", operations[id]?.spec.filter ?? "") }
+    }.map { (.operation, $0.text) }
+  }
+
+  /// Returns a binding that gives its principal a right under only one of the names.
+  private func binding(separating job: AccessTarget, from new: String) -> String? {
+    access.bindings.first { binding in
+      let grant = binding.grant
+      // The patterns of these roles match the names of handlers and events.
+      guard !grant.names.isEmpty, grant.role != .worker, grant.role != .publisher else { return false }
+      let peers = access.bindings(of: binding.principal).map(\.grant).filter {
+        $0.role.covers(grant.role) && ($0.role != .syncer || $0.owner == grant.owner)
+      }
+      // An empty queue stands for all queues.
+      return (grant.queues.isEmpty ? [""] : grant.queues).contains { queue in
+        let targets = [job.name, new].map { AccessTarget(module: job.module, queue: queue, name: $0) }
+        return targets.contains(where: grant.covers)
+          && !targets.allSatisfy { target in peers.contains { $0.covers(target) } }
+      }
+    }?.grant.binding
+  }
+
+  /// Returns the job or the id of an unfinished flow that finds one of its parts by this name.
+  private func liveFlow(using name: String) -> String? {
+    func uses(_ members: [FlowMember]) -> Bool { members.contains { $0.job == name || uses($0.inner) } }
+    let user = jobs.order.first { slot in
+      jobs[job: slot].versions.contains {
+        jobs[version: $0].live > 0 && jobs[version: $0].definition.hasStep(running: name)
+      }
+    }
+    let own = jobs.slot(named: name).map { jobs[job: $0].id } ?? .none
+    let run = flows.all.filter { id, flow in
+      job(ofLive: id) == own || uses(flow.members) || uses(flow.source.options.plan)
+    }.keys.min()
+    let batch = batches.first { $0.command.flowOptions.contains { uses($0.plan) } }
+    return user.map { jobs[job: $0].name } ?? (run ?? batch?.first)?.text
+  }
+}
