@@ -72,6 +72,9 @@ import Units
       node.send(
         .deleteJob,
         DeleteJobRequest(job: name, liveExecutions: pick(how) ?? .refuse))
+    case 3:
+      node.send(.renameJob, RenameJobRequest(job: name, newName: "renamed"))
+      node.send(.renameJob, RenameJobRequest(job: "renamed", newName: name))
     case 4, 5, 6, 7, 8:
       _ = node.enqueue(name) { request in
         if random.below(3) == 0 { request.delay = .milliseconds(Int64(random.below(3_000))) }

@@ -169,7 +169,8 @@ struct JobState: Sendable {
   /// Encodes the job with its newest definition, whose version number is the job's.
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
-    record.byte((isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8))
+    record.byte(
+      (isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8))
     if !renames.isEmpty { record.number(renames.count) }
     for rename in renames {
       record.id(rename.id)

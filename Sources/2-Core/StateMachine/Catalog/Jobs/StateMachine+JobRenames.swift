@@ -12,7 +12,9 @@ extension StateMachine {
     try expect(request.expectedVersion, of: slot)
     let (id, old, new) = (jobs[job: slot].id, jobs[job: slot].name, request.newName)
     if let refusal = Names.refuse(job: new, "new_name", at: version) { throw refusal }
-    if let other = jobs.slot(nameOrID: new) { throw .exists(.job, name: new, id: jobs[job: other].id) }
+    if let other = jobs.slot(nameOrID: new) {
+      throw .exists(.job, name: new, id: jobs[job: other].id)
+    }
     if let (obstacle, name) = obstacle(toRenaming: slot, to: new) {
       let role: Access.Role = obstacle == .binding ? .admin : .viewer
       let isShown = access.rights(of: command.principal).hasEverywhere(role)
@@ -31,7 +33,8 @@ extension StateMachine {
         jobs.add(rename, to: job)
         jobs[job: job].definedAt = nil
         // Unlike `update`, this keeps the authors of the steps and values, and so their rights.
-        addVersion(job, previous.definition.following([rename], after: number), after: previous, &output)
+        addVersion(
+          job, previous.definition.following([rename], after: number), after: previous, &output)
         announceJob("job.updated", job, command.principal, &output)
       }
       for index in consumers.resources.all.indices where consumers[index].definition.job == id {
@@ -52,7 +55,8 @@ extension StateMachine {
       job.warnings += owners.prefix(20).map {
         "the files or code of owner '\($0)' cannot be applied until you change '\(old)' to '\(new)' there"
       }
-      job.warnings.append("programs and job files that use the name '\(old)' must be changed to '\(new)'")
+      job.warnings.append(
+        "programs and job files that use the name '\(old)' must be changed to '\(new)'")
       return job.encoded()
     }
   }
@@ -65,7 +69,8 @@ extension StateMachine {
     return CommandScope([own]).adding(
       changed.map {
         CommandScope.Item(
-          kind: .job, name: "", target: jobs.directory.target(of: jobs[job: $0].id), isLookedUp: false,
+          kind: .job, name: "", target: jobs.directory.target(of: jobs[job: $0].id),
+          isLookedUp: false,
           role: synced.contains(jobs[job: $0].owner) ? .admin : nil)
       })
   }
@@ -86,16 +91,21 @@ extension StateMachine {
 
   private func flowJobs(running name: String) -> [Int32] {
     jobs.order.filter {
-      jobs[job: $0].isEditable && jobs[version: jobs[job: $0].current].definition.hasStep(running: name)
+      jobs[job: $0].isEditable
+        && jobs[version: jobs[job: $0].current].definition.hasStep(running: name)
     }
   }
 
   private func obstacle(toRenaming slot: Int32, to new: String) -> (RenameObstacle, String)? {
     let (job, old) = (jobs[job: slot], jobs[job: slot].name)
     if job.isDeclared(by: job.module) { return (.manifest, moduleName(of: slot)) }
-    if let binding = binding(separating: target(ofJob: old), from: new) { return (.binding, binding) }
+    if let binding = binding(separating: target(ofJob: old), from: new) {
+      return (.binding, binding)
+    }
     for module in modules.modules {
-      if module.definitions.contains(where: { $0.hasStep(running: old) }) { return (.manifest, module.name) }
+      if module.definitions.contains(where: { $0.hasStep(running: old) }) {
+        return (.manifest, module.name)
+      }
       if module.listeners.contains(where: { $0.options.matcher?.separates(old, new) == true }) {
         return (.listener, module.name)
       }
@@ -105,11 +115,15 @@ extension StateMachine {
     }
     var after = self
     after.jobs.add(JobRename(id: RecordID(.max), version: 0, old: old, new: new), to: slot)
-    let affected = flowJobs(running: old).filter { permitsStep(slot, of: $0) != after.permitsStep(slot, of: $0) }
+    let affected = flowJobs(running: old).filter {
+      permitsStep(slot, of: $0) != after.permitsStep(slot, of: $0)
+    }
     if let flow = (flowJobs(running: new) + affected).first { return (.step, jobs[job: flow].name) }
     let own = job.schedules.compactMap(schedules.index(of:))
     for freeze in freezes.all where freeze.end > time {
-      let isSame = own.allSatisfy { covers(freeze, schedule: $0) == after.covers(freeze, schedule: $0) }
+      let isSame = own.allSatisfy {
+        covers(freeze, schedule: $0) == after.covers(freeze, schedule: $0)
+      }
       if !isSame || covers(freeze, job: slot) != after.covers(freeze, job: slot) {
         return (.freeze, freeze.id.text)
       }
@@ -132,13 +146,17 @@ extension StateMachine {
     access.bindings.first { binding in
       let grant = binding.grant
       // The patterns of these roles match the names of handlers and events.
-      guard !grant.names.isEmpty, grant.role != .worker, grant.role != .publisher else { return false }
+      guard !grant.names.isEmpty, grant.role != .worker, grant.role != .publisher else {
+        return false
+      }
       let peers = access.bindings(of: binding.principal).map(\.grant).filter {
         $0.role.covers(grant.role) && ($0.role != .syncer || $0.owner == grant.owner)
       }
       // An empty queue stands for all queues.
       return (grant.queues.isEmpty ? [""] : grant.queues).contains { queue in
-        let targets = [job.name, new].map { AccessTarget(module: job.module, queue: queue, name: $0) }
+        let targets = [job.name, new].map {
+          AccessTarget(module: job.module, queue: queue, name: $0)
+        }
         return targets.contains(where: grant.covers)
           && !targets.allSatisfy { target in peers.contains { $0.covers(target) } }
       }
@@ -147,7 +165,9 @@ extension StateMachine {
 
   /// Returns the job or the id of an unfinished flow that finds one of its parts by this name.
   private func liveFlow(using name: String) -> String? {
-    func uses(_ members: [FlowMember]) -> Bool { members.contains { $0.job == name || uses($0.inner) } }
+    func uses(_ members: [FlowMember]) -> Bool {
+      members.contains { $0.job == name || uses($0.inner) }
+    }
     let user = jobs.order.first { slot in
       jobs[job: slot].versions.contains {
         jobs[version: $0].live > 0 && jobs[version: $0].definition.hasStep(running: name)

@@ -85,7 +85,8 @@ extension StateMachine {
   {
     guard shows(job: request.job, to: visibility) else { throw .notFound(.job, name: request.job) }
     _ = try editableJob(request.job, "job")
-    return try readRevision(request.version, of: request.job, visibility) { [version] revision, _, _ in
+    return try readRevision(request.version, of: request.job, visibility) {
+      [version] revision, _, _ in
       JobRollback(to: revision, request, at: version).encoded()
     }
   }

@@ -106,7 +106,8 @@ struct RunComparison: Sendable {
       [success, run].map { .get(Keys.key(.flowArchive, $0.id)) },
       QueryRun { found in
         let members = zip(found, [success.id, run.id]).map { records, id in
-          visibility.renamed.current(records.first.flatMap { FlowArchive.decode($0.value) } ?? [], in: id)
+          visibility.renamed.current(
+            records.first.flatMap { FlowArchive.decode($0.value) } ?? [], in: id)
         }
         let (old, new) = (members[0].endedByJob, (openMembers ?? members[1]).endedByJob)
         return compareFailedPart(of: run, among: members[0]) { comparison in

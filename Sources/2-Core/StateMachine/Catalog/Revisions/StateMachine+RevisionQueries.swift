@@ -100,7 +100,8 @@ extension StateMachine {
           revision.prepareSchedules(current: current, later: later)
         }
         let original = revision.message
-        revision.snapshot.definition = revision.snapshot.definition.following(renames, after: number)
+        revision.snapshot.definition = revision.snapshot.definition.following(
+          renames, after: number)
         return .answer(answer(revision, original, current))
       })
   }
@@ -116,7 +117,8 @@ extension StateMachine {
       let definition = jobs[version: effectiveVersion(of: slot)].definition
       return .answer(definition.message(for: executions[slot].options))
     }
-    if let job = jobs.slot(named: execution.job), jobs[job: job].id < id, jobs[job: job].renames.isEmpty,
+    if let job = jobs.slot(named: execution.job), jobs[job: job].id < id,
+      jobs[job: job].renames.isEmpty,
       let known = jobs.version(execution.jobVersion, of: job)
         ?? newestVersion(like: execution, job),
       execution.step.isEmpty

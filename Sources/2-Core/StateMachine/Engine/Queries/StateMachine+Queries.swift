@@ -73,7 +73,8 @@ extension StateMachine {
       let step = try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
         try getExecution(request)
       }
-      return visibility.showsSessions && visibility.renamed.latest.isEmpty ? step : step.map { visibility.view(of: $0 as Execution) }
+      return visibility.showsSessions && visibility.renamed.latest.isEmpty
+        ? step : step.map { visibility.view(of: $0 as Execution) }
     case .getFlow:
       let request = try GetFlowRequest(decoding: query.body)
       return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in

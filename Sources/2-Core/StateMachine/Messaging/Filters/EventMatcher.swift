@@ -88,10 +88,19 @@ public struct EventMatcher: Sendable, Hashable {
 
   /// Returns whether the filter mentions only one of two job names in the fields that name a job.
   func separates(_ old: String, _ new: String) -> Bool {
-    let terms = predicate.terms.filter { ["key", "source", "payload.job"].contains($0.field) }
-    let patterns = [filter.key, filter.source] + terms.map { $0.op == .has ? "*\($0.text)*" : $0.text }
-    // The key of a schedule's event is JOB/SCHEDULE.
-    let jobs = patterns.map { String(decoding: $0.utf8.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self) }
+    var terms = predicate.terms.filter { ["key", "source"].contains($0.field) }.map {
+      ($0.op, Bytes($0.text.utf8))
+    }
+    terms += [(.equal, Bytes(filter.key.utf8)), (.equal, Bytes(filter.source.utf8))]
+    for term in predicate.payloadPaths.nodes.flatMap(\.terms)
+    where term.path == [.key(Bytes("job".utf8))] {
+      terms.append((term.op, term.text))
+    }
+    let jobs = terms.map { op, text in
+      // The key of a schedule's event is JOB/SCHEDULE.
+      let name = String(decoding: text.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self)
+      return op == .has ? "*\(name)*" : name
+    }
     return jobs.contains { Glob.matches($0, old) } != jobs.contains { Glob.matches($0, new) }
   }
 

@@ -53,7 +53,7 @@ extension Target {
     ("target.wave_percent", { $0.wavePercent != 0 }), ("target.canary", { $0.canary != 0 }),
   ]
   package static let runsOnce =
-    "unless the target's mode is ALL or COUNT, an execution runs once, on a single worker"
+    "the job runs on a single host; to run it on several, set its target (--target all)"
 
   package var ignoredFieldWarnings: [String] {
     Self.spreadFields.filter { !isSpread && $0.isSet(self) }.map {

@@ -34,7 +34,9 @@ private struct FlowListing: Sendable {
         node.kept = isKept || member.isKept
         node.itemNumber = member.kind == .items ? UInt32(clamping: index + 1) : 0
         describe(member, in: &node, isShown: isShown, machine)
-        if isShown, machine == nil { node.execution?.job = visibility.renamed.current(member.job, in: written) }
+        if isShown, machine == nil {
+          node.execution?.job = visibility.renamed.current(member.job, in: written)
+        }
         nodes.append(node)
       }
       position += 1

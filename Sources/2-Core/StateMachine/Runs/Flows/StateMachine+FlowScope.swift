@@ -114,7 +114,8 @@ extension StateMachine {
 
   func archivedFlow(of source: RequeueSource) -> FlowOptions {
     var options = FlowOptions()
-    options.plan = jobs.directory.renamed.current(FlowArchive.decode(source.archive) ?? [], in: source.execution)
+    options.plan = jobs.directory.renamed.current(
+      FlowArchive.decode(source.archive) ?? [], in: source.execution)
     return options
   }
 }

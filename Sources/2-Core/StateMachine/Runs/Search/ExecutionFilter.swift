@@ -194,7 +194,9 @@ struct ExecutionFilter: Sendable {
       switch field {
       case .state: nil
       case .job where term.names(execution.job): .text(term.text)
-      case .job: (jobNames[execution.job] ?? visibility.renamed.latest[execution.job]?.new ?? execution.creation?.jobName).map { .text($0) }
+      case .job:
+        (jobNames[execution.job] ?? visibility.renamed.latest[execution.job]?.new
+          ?? execution.creation?.jobName).map { .text($0) }
       case .queue: execution.queue.map { .text($0) }
       case .schedule: execution.creation.map { .text($0.schedule(spelledLike: term.text)) }
       case .priority: execution.priority.map { .number(UInt64($0)) }

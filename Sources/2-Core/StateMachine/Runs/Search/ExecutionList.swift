@@ -55,7 +55,9 @@ struct ExecutionList: Sendable {
     }
     if let ended = execution.ended { Rendering.fill(&message, ended) }
     if let rename = visibility.renamed.latest[execution.job] { message.job = rename.new }
-    if visibility.isLimited || !visibility.renamed.latest.isEmpty { message = visibility.view(of: message) }
+    if visibility.isLimited || !visibility.renamed.latest.isEmpty {
+      message = visibility.view(of: message)
+    }
     if !withPayloads {
       message.payload = []
       message.result = []

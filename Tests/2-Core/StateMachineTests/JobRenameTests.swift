@@ -1,0 +1,204 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+extension SingleNode {
+  @discardableResult
+  fileprivate mutating func rename(
+    _ old: String = "a", to new: String = "b", by principal: String = "ann"
+  )
+    -> CommandOutcome
+  {
+    send(.renameJob, RenameJobRequest(job: old, newName: new), principal: principal)
+  }
+
+  /// Renames `a` to `b`, and returns what prevented that.
+  fileprivate mutating func obstacle() -> RenameObstacle? {
+    let outcome = rename()
+    if case .refused(.rename(let obstacle, _, _)) = outcome { return obstacle }
+    #expect(outcome.isSuccess, "\(outcome)")
+    return nil
+  }
+
+  fileprivate func runs(_ filter: String) -> [String] {
+    let list = query(.listExecutions, ListExecutionsRequest(filter: filter))
+    return list.message(ListExecutionsResponse.self)?.executions.map { "\($0.job) \($0.id)" } ?? []
+  }
+
+  fileprivate mutating func turnAccessOn() {
+    send(.enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+  }
+}
+
+@Suite struct JobRenameTests {
+  private var node = SingleNode.withCommandJob()
+
+  @Test mutating func historyStaysWithTheJobWhenAnotherTakesItsName() throws {
+    node.revise("a", "schedule") { $0.schedule = "0 3 * * *" }
+    let old = try node.runCommands()
+    #expect(node.obstacle() == nil)
+    #expect(node.shownJob("a") == nil && node.shownJob("b")?.schedule == "0 3 * * *")
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    let new = try node.runCommands()
+    #expect(node.runs("job = b") == ["b \(old.text)"] && node.runs("job = a") == ["a \(new.text)"])
+    #expect(node.runs("job != a") == ["b \(old.text)"])
+    #expect(node.storedExecution(old.text).job == "b" && node.commandRun(by: old) == "v1")
+    #expect(
+      node.revisions(of: "b").first?.changes == [
+        FieldChange(field: "name", before: "a", after: "b")
+      ])
+    #expect(node.rollBack("b", to: 1).message(Job.self)?.name == "b")
+    #expect(node.shownJob("a")?.command == "other")
+    try node.expectSameAfterRestart()
+  }
+
+  @Test mutating func runningAndWaitingExecutionsContinue() throws {
+    let running = try node.newExecution("a")
+    let grants = node.dispatch(node.machine.allSessions.map(\.id))
+    let waiting = try node.newExecution("a")
+    #expect(node.obstacle() == nil)
+    #expect(node.storedExecution(waiting.text).job == "b")
+    for grant in grants { node.complete(grant) }
+    #expect(try node.drainCommands() == ["v1"])
+    #expect([running, waiting].map { node.finished($0)?.state } == [.completed, .completed])
+  }
+
+  @Test mutating func dryRunAndInvalidRequestsChangeNothing() {
+    _ = node.job("c")
+    #expect(node.rename(to: "c").reason == .alreadyExists)
+    #expect(node.rename(to: "x/y").reason == .nameInvalid)
+    let request = RenameJobRequest(job: "a", newName: "b", validateOnly: true)
+    #expect(node.send(.renameJob, request).message(Job.self)?.name == "b")
+    #expect(node.shownJob("a")?.version == 1)
+  }
+
+  @Test(arguments: [false, true])
+  mutating func requeueKeepsTheStepsThatCompletedUnderOldNames(keepsDefinition: Bool) throws {
+    node.stepJob("f", ["a job", "pay:a", "ship:pay"])
+    let run = try node.runCommands(of: "f", failing: "ship")
+    #expect(node.obstacle() == nil)
+    #expect(node.rename("f", to: "g").isSuccess)
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    #expect(node.flowNodes(run).map { $0.execution?.job } == ["g", "b", "g", "g"])
+    if keepsDefinition { node.requeueKeeping(run) } else { _ = node.repeatFlow(run) }
+    #expect(try node.drainCommands() == ["ship"])
+    #expect(node.rollBack("g", to: 1).isSuccess)
+    _ = node.enqueue("g")
+    #expect(try node.drainCommands() == ["v1", "pay", "ship"])
+  }
+
+  @Test mutating func liveFlowPreventsTheRenameUntilItEnds() throws {
+    node.stepJob("f", ["first", "a:first job"])
+    _ = node.enqueue("f")
+    #expect(node.obstacle() == .liveFlow)
+    #expect(!node.rename("f", to: "g").isSuccess)
+    try node.drainCommands()
+    #expect(node.obstacle() == nil)
+  }
+
+  @Test mutating func flowDoesNotGainAJobThroughAMissingStep() {
+    _ = node.job("b")
+    node.stepJob("f", ["b job"])
+    node.send(.deleteJob, DeleteJobRequest(job: "b"))
+    #expect(node.obstacle() == .step)
+  }
+
+  @Test(arguments: [(["a"], false), (["b*"], false), (["a", "b"], true), (["c"], true)])
+  mutating func nobodyGainsOrLosesARight(_ names: [String], _ isAllowed: Bool) {
+    node.turnAccessOn()
+    node.grant("bob", .runner, Binding(names: names))
+    #expect(node.obstacle() == (isAllowed ? nil : .binding))
+  }
+
+  @Test mutating func renameNeedsTheRightOverEveryFlowThatChanges() {
+    node.turnAccessOn()
+    node.grant("bob", .operator, Binding(names: ["a", "b"]))
+    #expect(node.rename(by: "bob").isSuccess)
+    node.stepJob("f", ["b job"])
+    #expect(node.rename("b", to: "a", by: "bob").reason == .permissionDenied)
+  }
+
+  @Test mutating func recordsOfAnEarlierHolderOfTheNameStayHidden() throws {
+    node.turnAccessOn()
+    node.grant("bob", .viewer, Binding(queues: ["default"]))
+    _ = node.job("b") { $0.queue = "private" }
+    let (own, foreign) = (try node.newExecution("a"), try node.newExecution("b"))
+    node.cancel(foreign)
+    node.send(.deleteJob, DeleteJobRequest(job: "b"))
+    #expect(node.obstacle() == nil)
+    let visibility = try node.reloaded().visibility(for: "bob")
+    #expect(
+      visibility.shows(jobNamed: "a", in: own) && !visibility.shows(jobNamed: "b", in: foreign))
+  }
+
+  @Test(arguments: [
+    ("key = a", false), ("source = b", false), (#"payload.job = "a""#, false),
+    (#"key = "a/default""#, false), ("key = a OR key = b", true),
+  ])
+  mutating func consumerFollowsUnlessItsFilterHasOneName(_ predicate: String, _ follows: Bool)
+    throws
+  {
+    _ = node.createConsumer {
+      ($0.job, $0.filter) = ("a", EventFilter(names: ["vm.*"], predicate: predicate))
+    }
+    #expect(node.obstacle() == (follows ? nil : .consumer))
+    #expect(
+      try node.reloaded().consumers.resources.all.map(\.definition.message.job) == [
+        follows ? "b" : "a"
+      ])
+  }
+
+  @Test(arguments: [("job = a", false), ("job = b", false), ("queue = default", true)])
+  mutating func jobNeitherEntersNorLeavesAFreeze(_ filter: String, _ isAllowed: Bool) {
+    #expect(node.send(.freeze, FreezeRequest(filter: filter)).isSuccess)
+    #expect(node.obstacle() == (isAllowed ? nil : .freeze))
+  }
+
+  @Test mutating func namesInManifestsDoNotChange() {
+    node.applyJob(#""steps":[{"name":"a"}]"#)
+    #expect(node.obstacle() == .manifest)
+    #expect(node.rename("f") == .refused(.rename(.manifest, job: "f", subject: "m")))
+  }
+
+  @Test mutating func listenerThatSelectsTheJobPreventsTheRename() {
+    let listener = #"{"event":"execution.failed","handler":"l.sh","filter":"key = a"}"#
+    let manifest = #"{"name":"m","capabilities":{"events":{"listeners":[\#(listener)]}}}"#
+    #expect(
+      node.send(.applyModule, ApplyModuleRequest(manifest: Bytes(manifest.utf8), enable: true))
+        .isSuccess)
+    #expect(node.obstacle() == .listener)
+  }
+
+  @Test mutating func outdatedFilesNeitherPruneNorDuplicateTheJob() {
+    func files(_ names: String...) -> ApplyJobsRequest {
+      ApplyJobsRequest(jobs: names.map { Job(name: $0).running("v1") }, prune: true, owner: "git")
+    }
+    node.send(.applyJobs, files("a"))
+    node.turnAccessOn()
+    node.grant("ci", .syncer, Binding(owner: "git"))
+    node.grant("bob", .operator)
+    #expect(node.rename(by: "bob").reason == .permissionDenied)
+    let id = node.rename().message(Job.self)?.id
+    #expect(
+      node.send(.applyJobs, files("a")) == .refused(.rename(.outdatedSet, job: "a", subject: "b")))
+    #expect(node.send(.applyJobs, files("b")).isSuccess)
+    #expect(node.send(.applyJobs, files("a", "b")).isSuccess)
+    #expect(id != nil && node.shownJob("b")?.id == id)
+  }
+
+  @Test(arguments: [false, true]) func alertEndsFirstAndASilenceFollows(isSilenced: Bool) {
+    var inbox = Inbox()
+    #expect(inbox.fail() == [.failed])
+    #expect(inbox.node.obstacle() == .alert)
+    _ = inbox.succeed()
+    inbox.wait(.hours(2))
+    if isSilenced { inbox.silence(job: "a") }
+    #expect(inbox.node.obstacle() == nil)
+    _ = inbox.node.enqueue("b")
+    for grant in inbox.node.startAll() { inbox.node.fail(grant) }
+    #expect(inbox.wait(.hours(2)) == (isSilenced ? [] : [.failed]))
+    #expect(inbox.last?.job == (isSilenced ? "a" : "b"))
+  }
+}
