@@ -52,7 +52,7 @@ struct JobWrites {
       mask.contains("resources.network") || hasNetworkField(WireView(body).messages(1))
     let all = AnswerWarnings(Job.self) { answer in
       answer.codedWarnings +=
-        found + (mask == ["enabled"] ? [] : answer.syncWarnings)
+        found + (mask == ["enabled"] ? [] : answer.syncWarnings(changing: mask))
         + answer.withoutShownDefaults(except: mask).launchWarnings(
           deniesNetwork: namesNetwork && answer.resources?.network != true)
     }
@@ -135,7 +135,7 @@ struct JobWrites {
     } else {
       var job = try? Job(decoding: bytes)
       if kind == .createJob, let made = job { job?.nextRunTime = firstRun(of: made) }
-      if kind == .rollbackJob, let made = job { job?.codedWarnings += made.syncWarnings }
+      if kind == .rollbackJob, let made = job { job?.codedWarnings += made.syncWarnings() }
       check([job], call) { jobs in
         call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
       }

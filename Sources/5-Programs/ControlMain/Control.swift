@@ -56,7 +56,9 @@ public enum Control {
       let configuration = type(of: command).configuration
       if configuration.commandName == "help" || !configuration.subcommands.isEmpty {
         let words = Array(arguments.drop { ["help", "--help", "-h"].contains($0) })
-        Terminal.print(HelpPage(path: CommandPath.resolve(words).path).text)
+        let (path, rest) = CommandPath.resolve(words)
+        let start = rest.firstIndex(where: ["--help", "-h"].contains).map { $0 + 1 } ?? 0
+        Terminal.print(HelpPage(path: path, subject: rest.dropFirst(start).first ?? "").text)
       } else if var command = command as? any AsyncParsableCommand {
         try await command.run()
       } else {

@@ -11,9 +11,10 @@ import Testing
     return walk(.root)
   }()
 
-  private func lines(_ command: String, width: Int = 80) -> [String] {
+  private func lines(_ command: String, width: Int = 80, subject: String = "all") -> [String] {
     let path = CommandPath.resolve(ShellLine.words(command)).path
-    return HelpPage(path: path, width: width).text.split(separator: "\n").map(String.init)
+    return HelpPage(path: path, width: width, subject: subject).text.split(separator: "\n").map(
+      String.init)
   }
 
   /// Returns the arguments of each `clusterctl` in a shell command, without their quotes.
@@ -53,7 +54,7 @@ import Testing
   @Test(arguments: paths)
   func pageFitsTheTerminalAndKeepsItsExamples(_ words: [String]) {
     let path = CommandPath.resolve(words).path
-    let text = HelpPage(path: path, width: 60).text
+    let text = HelpPage(path: path, width: 60, subject: "all").text
     #expect(text.contains("Usage: \(path.fullName)"))
     let shown = text.split(separator: "\n\n").first { $0.hasPrefix("Examples:") } ?? ""
     #expect(
@@ -78,6 +79,23 @@ import Testing
     ] as [(String, Int, [String])])
   func exampleBreaksOnlyBetweenWords(_ line: String, _ width: Int, _ expected: [String]) {
     #expect(ShellLine.wrapped(line, to: width) == expected)
+  }
+
+  @Test(arguments: ["job create", "job update"])
+  func firstPageIsShortAndItsSubjectsReachEveryFlag(_ command: String) {
+    func flags(_ subject: String) -> Set<Substring> {
+      Set(
+        lines(command, subject: subject).filter { $0.hasPrefix("  -") }.map {
+          $0.split(separator: " ")[0]
+        })
+    }
+    let first = lines(command, subject: "")
+    #expect(first.count <= 36 && flags("").contains("--command"))
+    let subjects = first.drop { !$0.hasSuffix("Subjects:") }.dropFirst().joined().split {
+      ", ".contains($0)
+    }
+    #expect(subjects.reduce(flags("")) { $0.union(flags(String($1))) } == flags("all"))
+    #expect(flags("memory") == flags("resources") && !flags("memory").contains("--command"))
   }
 
   @Test func proseIsReflowedButIndentedLinesAreKept() {

@@ -37,6 +37,7 @@ import Testing
     ("describe queue a", "queue get a"), ("rm job a -y", "job delete a -y"),
     ("get event types", "event type list"), ("job describe a", "job get a"),
     ("member rm a", "member remove a"), ("cancel operation a", "operation cancel a"),
+    ("worker undrain a", "worker drain --undo a"), ("rename job a b", "job rename a b"),
     // `backup` is also an alias of `snapshot`, and values are never translated.
     ("retry backup", "execution requeue backup"), ("job get rm", "job get rm"),
     ("consumer dead-letters stop", "consumer dead-letters stop"), ("access pause", "access pause"),
@@ -60,6 +61,11 @@ import Testing
     ("job delete a --force", "unknown option '--force' for", "'--yes'?"),
     ("jobs --colour", "unknown option '--colour' for", "see 'clusterctl job list --help'"),
     ("consumer dead-letters a --bogus", "unknown option '--bogus' for", "dead-letters list --help"),
+    ("freeze 2h", "unexpected argument", "'--for 2h'"),
+    ("freeze 06:00", "unexpected argument", "'--until 06:00'"),
+    ("job create a --command echo hello", "unexpected argument", "quote a value"),
+    ("job create a --command ls -l", "unknown option '-l'", "quote a value"),
+    ("execution list --running", "unknown option", "'--state running'"),
     ("job get", "missing expected argument", "see 'clusterctl job get --help'"),
     ("job create a", "the job has nothing to run", "see 'clusterctl job create --help'"),
   ])

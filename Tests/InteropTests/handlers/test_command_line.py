@@ -37,6 +37,31 @@ class CommandLine(unittest.TestCase):
         eventually("the failure", lambda: self.ctl("jobs --health failing -o name") == "broken\n")
         self.ctl("retry broken --wait", statuses=[1])
         self.assertEqual(len(self.ctl("get executions --job broken -o name").split()), 2)
+        self.assertEqual(len(self.ctl("execution list --job broken --failed -o name").split()), 2)
+
+    def refusal(self, line):
+        words = ["sh", "-c", '! "$@" 2>&1', "sh", f"{BIN}/clusterctl", *line.split()]
+        return self.cluster.run(*words).stdout
+
+    def test_renamed_job_keeps_its_runs_and_its_flow(self):
+        self.ctl("job create before --command", "echo kept")
+        self.ctl("job create outer --step before")
+        self.ctl("run before --wait")
+        self.ctl("job rename before after")
+        self.assertIn("kept", self.ctl("logs after"))
+        self.ctl("run outer --wait")
+        self.assertEqual(len(self.ctl("execution list --job after -o name").split()), 2)
+        self.assertEqual(self.ctl("execution list --job after --failed -o name"), "")
+        self.ctl("job get before", statuses=[66])
+
+    def test_lines_that_cannot_be_meant_are_refused(self):
+        self.assertIn("512MiB", self.refusal("job create small --command true --memory 512"))
+        self.assertIn("before --", self.refusal("run -- uptime --on db1"))
+
+    def test_help_takes_a_subject(self):
+        self.assertNotIn("--open-files", self.ctl("job create --help"))
+        for line in "job create --help resources", "job update a -h all", "help job create memory":
+            self.assertIn("--open-files", self.ctl(line))
 
     def test_event_is_traced_by_the_offset_that_publish_prints(self):
         offset = re.search(r"#\d+", self.ctl("event publish vm.created"))[0]

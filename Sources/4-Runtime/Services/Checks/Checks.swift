@@ -46,6 +46,13 @@ struct Checks: Sendable {
     guard let job else {
       throw Failure.field(path, .fieldInvalid, "a job definition is required")
     }
+    // No process starts with less, so the number was meant to have a unit.
+    if let memory = job.resources?.memoryBytes, (1..<512 * 1_024).contains(memory) {
+      throw Failure.field(
+        "\(path).resources.memory_bytes", .fieldInvalid,
+        "\(memory) bytes is too little memory to start a process: use a size with a unit, such as 512MiB"
+      )
+    }
     try Checks.json(job.config, "", at: "\(path).config")
     for (index, step) in job.steps.enumerated() {
       try Checks.json(step.payload, "", at: "\(path).steps[\(index)].payload")

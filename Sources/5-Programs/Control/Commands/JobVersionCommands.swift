@@ -120,7 +120,8 @@ struct JobRenameCommand: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let renamed: Job = try await cluster.write(
-      Methods.JobService.renameJob, RenameJobRequest(job: job, newName: newName, validateOnly: dryRun))
+      Methods.JobService.renameJob,
+      RenameJobRequest(job: job, newName: newName, validateOnly: dryRun))
     Printer(format: cluster.output).object(renamed, name: renamed.name) {
       ["job \(job) \(dryRun ? "would be " : "")renamed to \(renamed.name)"]
     }

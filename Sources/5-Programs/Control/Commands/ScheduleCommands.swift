@@ -479,7 +479,7 @@ struct ScheduleDelete: ClusterCommand {
     guard let owned else { return }
     Terminal.warn([
       """
-      job '\(owned.name)' is defined in the files of owner '\(owned.owner)': if they contain this \
+      job '\(owned.name)' is defined in the files or code of '\(owned.owner)': if they contain this \
       schedule, the next sync or apply creates it again
       """
     ])

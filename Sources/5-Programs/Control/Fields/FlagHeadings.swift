@@ -4,6 +4,8 @@ internal import APISchema
 package struct FlagHeading {
   package var title: String
   package var flags: [String]
+  /// The word after `--help` that selects the heading, or empty if the first page shows it.
+  package var subject = ""
 
   /// - Parameter flags: names separated by spaces.
   init(_ title: String, _ flags: String) {
@@ -27,7 +29,13 @@ extension JobCreate: HasFlagHeadings {
       }
       if group == .data { flags = ["param", "unset-param"] + flags }
       if group == .common { flags.append("dry-run") }
-      return FlagHeading(group.title, flags.joined(separator: " "))
+      let subjects: [FieldGroup: String] = [
+        .common: "", .target: "hosts", .requests: "approval", .process: "environment",
+        .attempts: "timeouts",
+      ]
+      var heading = FlagHeading(group.title, flags.joined(separator: " "))
+      heading.subject = subjects[group] ?? group.rawValue
+      return heading
     }
   }
 }

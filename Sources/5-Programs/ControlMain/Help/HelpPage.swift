@@ -6,6 +6,8 @@ internal import Control
 struct HelpPage {
   let path: CommandPath
   var width = HelpPage.defaultWidth
+  /// The word after `--help`: a subject, a flag or `all`. Only commands with subjects use it.
+  var subject = ""
 
   private static let labelWidth = 28
 
@@ -26,14 +28,37 @@ struct HelpPage {
       blocks.append(wrapped("Run '\(path.fullName) COMMAND --help' for the options of a command."))
     } else {
       let arguments = ArgumentInfo.all(of: path.command).filter { !$0.isHidden }
-      blocks += prose + [usage(arguments), exampleBlock]
-      for section in HelpSection.all(arguments, of: path.command) {
+      let sections = HelpSection.all(arguments, of: path.command)
+      let subjects = sections.map(\.subject).filter { !$0.isEmpty }
+      let flag = "--" + subject.trimmingPrefix("--")
+      let chosen = sections.filter {
+        !subject.isEmpty && $0.subject == subject
+          || $0.arguments.contains { $0.names.contains(flag) }
+      }
+      if subjects.allSatisfy({ $0 == "global" }) || subject == "all" {
+        blocks += prose + [usage(arguments), exampleBlock] + sections.map { block($0) }
+      } else if !chosen.isEmpty {
+        blocks = [usage(arguments)] + chosen.map { block($0) }
+      } else {
+        let first = discussion.examples.prefix(2).flatMap { ShellLine.wrapped($0, to: width) }
+        blocks += prose + [usage(arguments), ["Examples:"] + first]
+        blocks += sections.dropFirst().filter(\.subject.isEmpty).map { block($0, isBrief: true) }
         blocks.append(
-          ["\(section.title):"] + section.arguments.flatMap { row($0.label, $0.meaning) })
+          wrapped("For more, use '--help all', '--help FLAG' or '--help SUBJECT'. Subjects:")
+            + wrapped(subjects.joined(separator: ", "), indent: 2))
       }
     }
     return blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") }.joined(
       separator: "\n\n")
+  }
+
+  /// - Parameter isBrief: whether to show only the first sentence about each flag.
+  private func block(_ section: HelpSection, isBrief: Bool = false) -> [String] {
+    ["\(section.title):"]
+      + section.arguments.flatMap { argument -> [String] in
+        let end = isBrief ? argument.meaning.firstRange(of: ". ")?.upperBound : nil
+        return row(argument.label, String(argument.meaning[..<(end ?? argument.meaning.endIndex)]))
+      }
   }
 
   private var commandBlocks: [[String]] {

@@ -5,6 +5,7 @@ internal import Control
 struct HelpSection {
   let title: String
   let arguments: [ArgumentInfo]
+  var subject = ""
 
   /// The flags that many commands have, which follow a command's own flags.
   private static let routineFlags = ["--limit", "--watch", "--no-wait", "--dry-run", "--yes"]
@@ -15,8 +16,10 @@ struct HelpSection {
   {
     var rest = arguments.filter { !$0.isGlobal }
     var sections: [HelpSection] = []
-    func add(_ title: String, _ members: [ArgumentInfo]) {
-      if !members.isEmpty { sections.append(HelpSection(title: title, arguments: members)) }
+    func add(_ title: String, _ members: [ArgumentInfo], subject: String = "") {
+      if !members.isEmpty {
+        sections.append(HelpSection(title: title, arguments: members, subject: subject))
+      }
       rest.removeAll(where: members.contains)
     }
     func named(_ names: [String]) -> [ArgumentInfo] {
@@ -25,7 +28,7 @@ struct HelpSection {
     add("Arguments", rest.filter { $0.kind == .positional })
     let plainCount = sections.count
     for heading in (command as? any HasFlagHeadings.Type)?.headings ?? [] {
-      add(heading.title, named(heading.flags.map { "--" + $0 }))
+      add(heading.title, named(heading.flags.map { "--" + $0 }), subject: heading.subject)
     }
     while let title = rest.compactMap(\.title).first {
       add(title, rest.filter { $0.title == title })
@@ -33,7 +36,7 @@ struct HelpSection {
     add(
       sections.count > plainCount ? "Other options" : "Options",
       rest.filter { !routineFlags.contains($0.name) } + named(routineFlags))
-    add("Global options", arguments.filter(\.isGlobal))
+    add("Global options", arguments.filter(\.isGlobal), subject: "global")
     return sections
   }
 }

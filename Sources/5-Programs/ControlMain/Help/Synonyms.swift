@@ -16,6 +16,7 @@ enum Synonyms {
     "ls": ["list"], "add": ["create"], "new": ["create"], "edit": ["update"],
     "rm": ["delete", "remove"], "remove": ["delete"], "delete": ["remove"],
     "kill": ["cancel"], "stop": ["cancel"], "run": ["trigger"], "trigger": ["run"],
+    "mv": ["rename"],
   ]
 
   /// Returns the arguments with any synonym replaced. Global options must already follow the command.
@@ -26,6 +27,9 @@ enum Synonyms {
     let (path, rest) = CommandPath.resolve(arguments)
     guard let word = rest.first else { return arguments }
     let tail = Array(rest.dropFirst())
+    if path.words == ["worker"], ["undrain", "resume", "uncordon"].contains(word) {
+      return ["worker", "drain", "--undo"] + tail
+    }
     guard path.words.isEmpty else {
       return subcommand(word, of: path).map { $0.words + tail } ?? arguments
     }

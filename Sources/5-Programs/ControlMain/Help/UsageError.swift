@@ -52,7 +52,17 @@ enum UsageError {
     {
       return unknownCommand(word, in: typed)
     }
-    let help = "see '\(path.fullName) --help'"
+    var help = "see '\(path.fullName) --help'"
+    if path.words == ["freeze"], let word = rest.first, word.first?.isNumber == true {
+      help =
+        "did you mean '\(word.contains(":") ? "--until" : "--for") \(Table.cut(word, to: 80))'? \(help)"
+    }
+    for (flag, example) in [
+      ("--command", "df -h /"), ("--schedule", "0 2 * * *"), ("--cron", "0 2 * * *"),
+    ] {
+      let value = rest.drop { $0 != flag }.dropFirst().prefix { !$0.hasPrefix("--") }
+      if value.count > 1 { help = "quote a value with spaces, as in \(flag) '\(example)'; \(help)" }
+    }
     let names = known.flatMap { $0.names + $0.negations } + ["--help", "-h", "--version"]
     let flags = rest.prefix { $0 != "--" }.filter(isFlag).map { String($0.prefix { $0 != "=" }) }
     guard let flag = flags.first(where: { !names.contains($0) }) else {
@@ -79,6 +89,9 @@ enum UsageError {
     let documented = shown.flatMap { [$0.name] + $0.negations.prefix(1) }
     let related = relatedFlags.first { $0.contains(flag) }?.first(where: documented.contains)
     if let related { return "did you mean '\(related)'?" }
+    if documented.contains("--state"), ["--running", "--pending", "--completed"].contains(flag) {
+      return "did you mean '--state \(flag.dropFirst(2))'?"
+    }
     let takesValues =
       ["run", "trigger"].contains(path.name)
       || path.words.first == "schedule" && ["create", "update"].contains(path.name)

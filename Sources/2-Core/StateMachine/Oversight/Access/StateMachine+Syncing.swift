@@ -35,9 +35,9 @@ extension StateMachine {
     return false
   }
 
-  /// Returns nil if the job does not exist, and an empty string if it has no owner.
-  public func owner(ofJob name: String) -> String? {
-    jobs.slot(named: name).map { jobs[job: $0].owner }
+  /// Returns the job with its owner and labels, or nil if it does not exist.
+  public func ownership(ofJob name: String) -> Job? {
+    jobs.slot(named: name).map { snapshot(ofJob: $0).effective }
   }
 
   /// Returns whether an existing job is in a set that these rights may sync.
@@ -85,7 +85,7 @@ extension StateMachine {
     guard !request.owner.isEmpty else { return [] }
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
     return request.jobs.prefix(StateMachine.maxJobs).compactMap { job in
-      guard let owner = owner(ofJob: job.name),
+      guard let owner = jobs.slot(named: job.name).map({ jobs[job: $0].owner }),
         owner != request.owner, !synced.isDisjoint(with: [owner, request.owner])
       else { return nil }
       return CommandScope.Item(

@@ -26,6 +26,7 @@ struct ExecutionList: WatchableCommand {
       omits them, unless you also select by state, host, worker, error or filter.
       """)
   var parts: Bool?
+  @Flag(help: "The same as --state failed,timeout,expired.") var failed = false
   @Flag(help: "List the oldest executions first.") var oldestFirst = false
   @Option(
     name: .limit, help: ArgumentHelp("The maximum number of executions to list.", valueName: "n"))
@@ -41,7 +42,7 @@ struct ExecutionList: WatchableCommand {
     if let parts { return !parts }
     return [.table, .wide].contains(format) && !selection.job.isEmpty && selection.error == nil
       && (selection.state + selection.host + selection.worker).isEmpty && selection.filter == nil
-      && !selection.deadLetters
+      && !selection.deadLetters && !failed
   }
 
   func run(on cluster: Cluster) async throws {
@@ -49,6 +50,8 @@ struct ExecutionList: WatchableCommand {
     var search = ExecutionPager(limit: limit, patience: cluster.limit ?? .seconds(30))
     var now = TimeText.now()
     if let place { (now, search.token) = try ExecutionPager.read(place: place) }
+    var selection = selection
+    if failed { selection.state += ["failed", "timeout", "expired"] }
     var request = try await selection.listRequest(now: now, on: cluster)
     request.omitParts = omitsParts(in: cluster.output)
     if oldestFirst { request.orderBy = "create_time asc" }

@@ -66,6 +66,14 @@ struct OneOffOptions: ParsableArguments {
         hint: "to use it, create a job with 'clusterctl job create NAME --command …'",
         status: .usage)
     }
+    if !given.paths.contains(where: { $0.isOrIsIn("placement") }),
+      words.contains(where: { $0 == "--on" || $0.hasPrefix("--on=") })
+    {
+      throw Problem(
+        "--on comes after --, so it is part of the command, which would run on any host",
+        hint: "put --on before --; if it does belong to the command, quote the whole command",
+        status: .usage)
+    }
     guard !(noWait && shared.wait) else {
       throw Problem("--wait and --no-wait cannot be used together", status: .usage)
     }
