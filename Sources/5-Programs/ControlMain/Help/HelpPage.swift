@@ -30,7 +30,7 @@ struct HelpPage {
       let arguments = ArgumentInfo.all(of: path.command).filter { !$0.isHidden }
       let sections = HelpSection.all(arguments, of: path.command)
       let subjects = sections.map(\.subject).filter { !$0.isEmpty }
-      let flag = "--" + subject.trimmingPrefix("--")
+      let flag = "--" + subject
       let chosen = sections.filter {
         !subject.isEmpty && $0.subject == subject
           || $0.arguments.contains { $0.names.contains(flag) }
@@ -44,7 +44,7 @@ struct HelpPage {
         blocks += prose + [usage(arguments), ["Examples:"] + first]
         blocks += sections.dropFirst().filter(\.subject.isEmpty).map { block($0, isBrief: true) }
         blocks.append(
-          wrapped("For more, use '--help all', '--help FLAG' or '--help SUBJECT'. Subjects:")
+          wrapped("For more, use '--help all' or '--help SUBJECT'. Subjects:")
             + wrapped(subjects.joined(separator: ", "), indent: 2))
       }
     }

@@ -173,7 +173,7 @@ extension StateMachine {
         jobs[version: $0].live > 0 && jobs[version: $0].definition.hasStep(running: name)
       }
     }
-    let own = jobs.slot(named: name).map { jobs[job: $0].id } ?? .none
+    let own = jobs.slot(named: name).map { jobs[job: $0].id } ?? RecordID.none
     let run = flows.all.filter { id, flow in
       job(ofLive: id) == own || uses(flow.members) || uses(flow.source.options.plan)
     }.keys.min()

@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 /// The rights to apply a set of jobs without being an operator or an admin (decision 0073). A syncer
