@@ -89,7 +89,7 @@ public final class RunningGateway: Sendable {
         hosts: options.hosts + [options.listen.host], certificate: options.certificate),
       api: RESTAPI(
         routes: try RouteTable(in: .api), base: options.base,
-        node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits),
+        node: NodeAccess(calls: upstream.calls, streams: upstream.streams, options: options),
         newWork: NewWorkGate(options)),
       pages: pages)
     let connections = Connections(responder, options, on: loop)

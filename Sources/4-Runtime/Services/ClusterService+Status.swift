@@ -223,6 +223,7 @@ extension ClusterService {
       status.workers = UInt32(totals.workers)
       status.events = totals.events
       status.lateP99 = node.lateP99
+      status.lastBackupTime = node.readMachine { $0.lastBackup }
       if let keys = node.readMachine({ $0.keyUsage }) {
         (status.idempotencyKeys, status.maxIdempotencyKeys) = (keys.count, keys.limit)
         if let warning = keys.warning {

@@ -34,6 +34,25 @@ import Testing
   }
 
   @Test(arguments: [
+    ("no server is set: run 'clusterctl notification setup'", "no server is set"),
+    ("mx:25 has no TLS; to allow that, run: clusterctl notification setup", "mx:25 has no TLS"),
+    ("db1 is drained until you run 'clusterctl host resume'", "db1 is drained"),
+    ("cannot connect: refused", "cannot connect: refused"),
+    ("clusterctl failed", "clusterctl failed"),
+  ])
+  func aProblemOmitsOnlyTheSuggestedCommand(_ message: String, _ expected: String) {
+    #expect(DisplayName.problem(message) == expected)
+  }
+
+  @Test func aConfirmationOmitsTheWarningsThatItsPageShows() {
+    let warnings = WriteWarnings()
+    warnings.add(["no server is set: run 'clusterctl notification setup'", "the queue is new"])
+    let page = Page("Job", [.warnings(["no server is set"])])
+    let html = WriteWarnings.html(warnings.added(to: "Saved."), above: page)
+    #expect(html == "Saved.<p>Warning: the queue is new.</p>")
+  }
+
+  @Test(arguments: [
     ("job.placement.required", "Where: use “Where”"),
     ("payload/rows/0", "Payload at /rows/0: use “Where”"),
     ("filter", "Filter: use placement.required"), ("job.steps[1].job", "Steps: use “Where”"),

@@ -117,7 +117,11 @@ class ConsoleTest(unittest.TestCase):
     def assert_silence(self):
         said, self.said = self.said, []
         # Chromium takes the forms of secrets for logins.
-        said = [one for one in said if not re.match(r"\[DOM\] .*username.*/(secrets|jobs)/", one)]
+        said = [
+            one
+            for one in said
+            if not re.match(r"\[DOM\] .*username.*/(secrets|jobs|notices)/", one)
+        ]
         unwanted = [line for line in said if not any(re.match(p, line) for p in self.tolerated)]
         self.assertEqual(unwanted, [], "the browser's console is not silent")
 

@@ -143,6 +143,7 @@ FORMS = [
     ("hold-release", "/holds/{failed}/release", "clusterctl hold release"),
     ("freeze", "/freezes/-/new", "clusterctl freeze"),
     ("unfreeze", "/freezes/{freeze}/unfreeze", "clusterctl unfreeze"),
+    ("host-join", "/hosts/-/join", "starts a worker on the host"),
     ("host-add", "/hosts/-/add", "clusterctl host add"),
     ("worker-drain", "/workers/{worker}/drain", "clusterctl worker drain rack-a1"),
     ("host-drain", "/hosts/{host}/drain", "clusterctl host drain"),

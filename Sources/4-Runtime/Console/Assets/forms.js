@@ -75,5 +75,7 @@ form.addEventListener("input", ({ target }) => {
   if (target.dataset.upload) upload(target);
   else timer = setTimeout(preview, 200);
 });
+// A link in the preview opens another tab, so that the form keeps its input.
+form.addEventListener("click", ({ target }) => target.closest(".preview .callout a")?.setAttribute("target", "_blank"));
 form.addEventListener("submit", () => clearTimeout(timer));
 form.querySelector("[aria-invalid]")?.focus();

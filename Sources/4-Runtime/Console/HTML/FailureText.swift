@@ -1,6 +1,11 @@
 import Messages
 
 extension Failure {
+  fileprivate static let conflict = """
+    Another user changed this in the meantime, so nothing was saved. Your input is kept, and the \
+    other fields show the current values. Review the form and submit it again.
+    """
+
   func entry(_ key: String) -> String? { metadata.first { $0.key == key }?.value }
 
   /// A suggestion for what the user can do, if the message does not include one.
@@ -13,11 +18,6 @@ extension Failure {
         """
     }
     switch code {
-    case .aborted where reason == .versionMismatch:
-      return """
-        Another user changed this in the meantime, so nothing was saved. Your input is kept, \
-        and the other fields show the current values. Review the form and submit it again.
-        """
     case .unavailable, .deadlineExceeded:
       return "Try again. The Cluster page shows which nodes are up."
     default: return ""
@@ -39,6 +39,10 @@ extension HTML {
   /// Renders an error: its message, the position of the mistake if it is known, and a suggested
   /// fix.
   static func failure(_ failure: Failure, in filter: String = "", fields: [Field] = []) -> HTML {
+    // The node's message tells programs to reload, which would discard a person's input.
+    if failure.code == .aborted, failure.reason == .versionMismatch {
+      return "<p>\(Failure.conflict)</p>"
+    }
     let remedy = DisplayName.description(failure.remedy, of: failure, fields: fields)
     return """
       <p>\(DisplayName.message(of: failure, fields: fields))</p>\(mistake(failure, in: filter))\

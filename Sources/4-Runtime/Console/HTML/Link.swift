@@ -58,6 +58,7 @@ extension Link {
   static let eventTypes = Link("event-types")
   static let consumers = Link("consumers")
   static let notices = Link("notices")
+  static let noticeSettings = Link("notices", "-", "settings")
   static let noticeChannels = Link("notices", "channels")
   static let queues = Link("queues")
   static let calendars = Link("calendars")

@@ -43,7 +43,7 @@ extension Page {
     #"<main id="main" tabindex="-1" data-title="\#(title)" data-refresh="\#(refresh)">\#(content)</main>"#
   }
 
-  func document(for visit: RequestContext, strip: HTML, modules: HTML, notice: String) -> HTML {
+  func document(for visit: RequestContext, strip: HTML, modules: HTML, notice: HTML) -> HTML {
     var top = Link(segments: Array(visit.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
     if [.incidents, .silences].contains(top) { top = .notices }
@@ -136,6 +136,7 @@ extension Page {
     this help</dd></div></dl><h2>Preferences for this browser</h2><label><input type="checkbox" \
     data-setting="nokeys"> Disable keyboard shortcuts</label><label><input type="checkbox" \
     data-setting="compact"> Compact rows</label><label><input type="checkbox" \
+    data-setting="nochecklist"> Hide the setup checklist</label><label><input type="checkbox" \
     data-setting="still"> Disable auto-refresh</label></div><div id="announcer" class="unseen" \
     aria-live="polite"></div></footer>
     """

@@ -80,8 +80,11 @@ extension HTML {
   static func author(of pause: Pause?, bytes maximum: Int = 1_024) -> HTML {
     guard let pause else { return "" }
     let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(person(pause.author))"
+    // Callers put the end time in front, and two bare times would read as one.
+    let start = time(pause.startTime)
+    let since: HTML = pause.untilTime == nil || start.isEmpty ? start : "(since \(start))"
     let when = HTML(
-      [pause.permanent ? "permanently" : "", who, time(pause.startTime)], separator: ", ")
+      [pause.permanent ? "permanently" : "", who, since], separator: since == start ? ", " : " ")
     return HTML([when, excerpt(pause.note, bytes: maximum)], separator: ": ")
   }
 }

@@ -52,7 +52,9 @@ struct ClusterAlerts {
           "\(kind.state.lowercased()) \(alert.subject)\(isToken ? " \(index)" : "")",
           [
             Badge.html(kind.state, .warning), .link(alert.subject, page(of: alert) ?? kind.list),
-            .explanation(.excerpt(alert.message, bytes: 400), nextStep: alert.nextStep),
+            .explanation(
+              .excerpt(DisplayName.problem(alert.message), bytes: 400), nextStep: advice(for: alert)
+            ),
             isToken ? "" : .time(alert.time),
             action(for: alert),
           ])
@@ -72,9 +74,22 @@ struct ClusterAlerts {
     }
   }
 
+  private func advice(for alert: Alert) -> HTML {
+    switch alert.kind {
+    case .absentHost:
+      "Open the host to see why it gets no work. If it is permanently gone, remove it."
+    case .unreachableRecipient: "Fix the mail server or the channel, or discard the notifications."
+    case .laggingConsumer: "Check the consumer's job or program, or skip its pending events."
+    case .expiringToken: "Rotate or revoke the token on the \(HTML.link("Access page", .access))."
+    case .lockedOutAuthor: "Delete each schedule, or take it over by editing it."
+    default: .excerpt(alert.nextStep, bytes: 400)
+    }
+  }
+
   private func action(for alert: Alert) -> HTML {
     switch alert.kind {
     case .absentHost: visit.overCluster.button("Remove…", .host(alert.subject) / "forget")
+    case .unreachableRecipient: visit.noticeSettingsButton
     case .laggingConsumer: ConsumerPages.skipButton(alert.subject, visit)
     default: ""
     }

@@ -81,6 +81,7 @@ enum OverviewPage {
     let recent = try await parts.load("Recent activity") {
       try await activity(running: summary.count("RUNNING"), isWhole: isWhole, visit)
     }
+    let checklist = try await parts.load("Setup") { try await SetupChecklist.html(status, visit) }
     // The statistics read every job and its daily counts, so larger clusters refresh less often.
     let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
     return Page(
@@ -89,11 +90,11 @@ enum OverviewPage {
         .heading(
           .text(verdict),
           actions: [visit.button("Incidents", .incidents, for: .viewer), FreezePages.button(visit)]),
-        HTML(down), .warnings(warnings.map(\.message)), parts.failures, summary.cutWarning,
-        attention == nil ? "" : tiles(summary, isWhole ? status : nil),
-        ApprovalPages.section(approvals, visit), findings, alerts?.html ?? "",
-        attention?.html ?? "",
-        ConsumerPages.attention(withAlerts, visit), welcome(status, visit), recent ?? "",
+        HTML(down), visit.callouts(warnings), parts.failures, summary.cutWarning,
+        findings, alerts?.html ?? "", attention?.html ?? "",
+        ConsumerPages.attention(withAlerts, visit),
+        ApprovalPages.section(approvals, visit), checklist ?? "",
+        attention == nil ? "" : tiles(summary, isWhole ? status : nil), recent ?? "",
       ])
   }
 
@@ -147,14 +148,6 @@ enum OverviewPage {
     if let status { tiles.append(tile("Workers", status.workers.grouped, .workers)) }
     if let late = status?.lateP99 { tiles.append(tile("Start delay (p99)", late.brief, .queues)) }
     return #"<nav class="tiles" id="tiles" aria-label="Statistics">\#(tiles)</nav>"#
-  }
-
-  private static func welcome(_ status: ClusterStatus, _ visit: RequestContext) -> HTML {
-    guard status.jobs == 0, !status.executions.isEmpty else { return "" }
-    return .callout(
-      .running, "No jobs yet. Schedule a command, or upload a module with handlers.",
-      actions: visit.button("New job…", .jobs / "-" / "new", isMain: true)
-        + visit.button("Upload module…", .modules / "-" / "apply"))
   }
 
   private static func next(_ visit: RequestContext) async throws -> HTML {

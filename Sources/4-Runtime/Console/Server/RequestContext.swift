@@ -65,7 +65,9 @@ struct RequestContext: Sendable {
   {
     let answer: Answer = try await node.write(
       method, request, form: purpose == .submit ? input[Form.keyName] : "")
-    warnings.add(answer.answerWarnings)
+    // A channel's page has a button for the settings that its warnings are about.
+    warnings.add(
+      answer.answerWarnings.map { answer is NoticeChannel ? DisplayName.problem($0) : $0 })
     return answer
   }
 
@@ -86,14 +88,20 @@ struct RequestContext: Sendable {
 final class WriteWarnings: Sendable {
   private let all = Mutex<[String]>([])
 
-  /// The confirmation is sent in a cookie, which is limited to 4 KiB after encoding.
-  private static let maxBytes = 900
-
   func add(_ warnings: [String]) { all.withLock { $0 += warnings } }
 
+  /// Returns the confirmation with one line for each warning, short enough for a cookie.
   func added(to notice: String) -> String {
-    let text = all.withLock { $0.map { " Warning: \(DisplayName.message($0))." }.joined() }
-    let shown = text.prefix(bytes: WriteWarnings.maxBytes)
-    return notice + shown + (shown.utf8.count < text.utf8.count ? "…" : "")
+    let text = ([notice] + all.withLock { $0 }).joined(separator: "\n")
+    return text.utf8.count > 590 ? text.prefix(bytes: 590) + "…" : text
+  }
+
+  /// Renders the result of `added`, without the warnings that the page shows itself.
+  static func html(_ text: String, above page: Page) -> HTML {
+    let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
+    let warnings = lines.dropFirst().filter {
+      !page.content.bytes.contains(HTML.text(DisplayName.problem($0)).bytes)
+    }
+    return .text(lines[0]) + HTML(warnings.map { "<p>Warning: \(DisplayName.message($0)).</p>" })
   }
 }

@@ -136,6 +136,7 @@ enum Routes {
     ("workers/*/resume", .form(WorkerPages.resume)),
     ("hosts", .page(HostPages.list)),
     ("hosts/-/add", .form(HostForm.make)),
+    ("hosts/-/join", .form(JoinForm.make)),
     ("hosts/*", .page(HostPages.one)),
     ("hosts/*/drain", .form(HostMaintenancePages.drain)),
     ("hosts/*/resume", .form(HostMaintenancePages.resume)),

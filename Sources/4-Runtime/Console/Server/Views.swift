@@ -45,7 +45,7 @@ final class Views: Sendable {
     let notice = Cookie.notice.value(in: headers)
     let document = page.document(
       for: visit, strip: await Views.strip(visit), modules: await moduleSwitch(visit),
-      notice: notice ?? "")
+      notice: WriteWarnings.html(notice ?? "", above: page))
     var response = Body(await visit.namingPeople(in: document), compresses: visit.purpose == .view)
       .response(status: page.status, to: headers)
     if notice != nil { response.headers.append(Cookie.notice.set(nil)) }

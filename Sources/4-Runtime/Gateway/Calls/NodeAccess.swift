@@ -1,4 +1,6 @@
+import Certificates
 package import Client
+import GRPC
 package import HummingbirdCore
 package import Messages
 package import NIOCore
@@ -14,14 +16,19 @@ package struct NodeAccess: Sendable {
   let streams: OpenStreams
   let bodies: JSONBodies
   private let calls: NodeConnections
+  /// Returns the cluster's CA certificates in PEM format, or an empty string without TLS.
+  package let authority: @Sendable () -> String
 
   /// The maximum idle time on an event stream before a heartbeat is sent.
   package var heartbeat: TimeSpan { limits.heartbeat }
 
-  init(calls: NodeConnections, streams: OpenStreams, limits: GatewayLimits) {
+  init(calls: NodeConnections, streams: OpenStreams, options: GatewayOptions) {
     self.calls = calls
     self.streams = streams
-    self.limits = limits
+    limits = options.limits
+    authority = { [credentials = options.authorities] in
+      String(decoding: (credentials?.current.authorities ?? []).flatMap(\.pem), as: UTF8.self)
+    }
     bodies = JSONBodies(limits)
   }
 

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Control
 internal import JobImport
+internal import Messages
 internal import Sandbox
 
 struct ImportCommand: AsyncParsableCommand {

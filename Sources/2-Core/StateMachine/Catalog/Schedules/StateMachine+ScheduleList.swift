@@ -5,7 +5,8 @@ extension StateMachine {
   /// The fields that the filter of a schedule list or a forecast may use.
   static let scheduleFields: [Filter.Field] = [
     "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone", "host",
-    .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "labels.",
+    .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "queue",
+    "labels.",
   ]
 
   func value(ofSchedule index: Int, _ field: String, _ onHosts: HostFilter) -> Filter.Value {
@@ -13,6 +14,7 @@ extension StateMachine {
     case "name": .text(schedules[index].name)
     case "job": .text(jobs.slot(of: schedules[index].job).map { jobs[job: $0].name } ?? "")
     case "module": .text(jobs.directory.target(of: schedules[index].job).module)
+    case "queue": .text(queue(ofSchedule: index).map { queues[$0].name } ?? "")
     case "enabled": .flag(schedules[index].isEnabled)
     case "paused": .flag(schedules[index].isPaused)
     case "expression": .text(schedules[index].expression)
@@ -22,6 +24,11 @@ extension StateMachine {
     case "next_run_time": schedules[index].nextRun.map { .time($0) } ?? .none
     default: label(field, (try? Schedule(decoding: schedules[index].resource[...]))?.labels ?? [])
     }
+  }
+
+  private func queue(ofSchedule index: Int) -> Int32? {
+    ownQueue(ofSchedule: index)
+      ?? jobs.slot(of: schedules[index].job).map { jobs[version: jobs[job: $0].current].queue }
   }
 
   func listSchedules(

@@ -94,7 +94,7 @@ enum AccessForms {
   /// Generates a token, sends the request with its hash, and shows the token.
   static func issue(
     _ method: Messages.Method, to principal: String, _ visit: RequestContext,
-    request: (Bytes) -> some WireMessage
+    page: ((AccessToken) -> Page)? = nil, request: (Bytes) -> some WireMessage
   ) async throws -> Form.Outcome {
     var random = SystemRandomNumberGenerator()
     let token = AccessToken(using: &random)
@@ -105,6 +105,7 @@ enum AccessForms {
       return .done(
         "This form has already created a token. If you did not copy it, revoke it.", at: .access)
     }
+    if let page { return .show(page(token)) }
     let shown: HTML = """
       <div class="form"><h1>New token for \(principal)</h1><p>Copy the token now. It cannot be \
       shown again, because the cluster stores only its hash.</p><pre class="command" \

@@ -62,18 +62,14 @@ enum ClusterPage {
         The cluster keeps running if \(status.tolerates.of("voter")) \
         \(status.tolerates == 1 ? "fails" : "fail" as String).
         """
-    let hasClockWarning = status.warningDetails.contains {
-      $0.code == .clockJumped || $0.code == .clusterTimeAhead
-    }
-    let confirm = visit.overCluster.button("Confirm time…", .cluster / "confirm-time", for: .admin)
     let add = visit.overCluster.button("Add member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [
-        heading(actions: hasClockWarning ? [confirm, add] : [add], visit),
+        heading(actions: [add], visit),
         #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
         #"<p class="about">\#(spare)</p>"#,
-        .warnings(status.codedWarnings.filter { !StatusStrip.shows($0) }.map(\.message)),
+        visit.callouts(status.codedWarnings.filter { !StatusStrip.shows($0) }),
         table.html,
         .section(
           "Details",

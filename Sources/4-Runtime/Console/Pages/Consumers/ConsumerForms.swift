@@ -14,6 +14,7 @@ enum ConsumerForms {
       """
     form.command = CLICommand("consumer pause", visit.name).option("note", form["note"])
       .option("until", form.values.stamp("until_time"))
+    try await form.tryOut(visit) { _ in try await backlog(visit) }
     return form.submits("Pause", done: "Paused consumer \(visit.name).") { values in
       try await visit.perform(
         Methods.ConsumerService.pauseConsumer,
@@ -27,10 +28,15 @@ enum ConsumerForms {
     var form = form("Resume", [], visit)
     form.about = "Delivery of pending events continues."
     form.command = CLICommand("consumer resume", visit.name)
+    try await form.tryOut(visit) { _ in try await backlog(visit) }
     return form.submits("Resume", done: "Resumed consumer \(visit.name).") { _ in
       try await visit.perform(
         Methods.ConsumerService.resumeConsumer, ResumeConsumerRequest(consumer: visit.name))
     }
+  }
+
+  private static func backlog(_ visit: RequestContext) async throws -> HTML {
+    "<p>The consumer is <b>\(try await Consumer.find(visit).lag.of("event"))</b> behind.</p>"
   }
 
   static func seek(_ visit: RequestContext) async throws -> Form {

@@ -20,7 +20,7 @@ extension Waiting {
       """
     default:
       """
-      <b>\(DisplayName.of(reason.word))</b>\(if: !detail.isEmpty, ": ")\(HTML.excerpt(DisplayName.message(detail), bytes: maximum))
+      <b>\(DisplayName.of(reason.word))</b>\(if: !detail.isEmpty, ": ")\(HTML.excerpt(reason == .noWorker ? DisplayName.problem(detail) : DisplayName.message(detail), bytes: maximum))
       """
     }
   }

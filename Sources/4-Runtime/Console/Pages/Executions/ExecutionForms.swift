@@ -91,6 +91,9 @@ enum ExecutionForms {
     }
     if execution.childrenOpen > 0 {
       form.about += " Its steps, host runs and child executions are also cancelled."
+      try await form.plan(
+        [.running("will be stopped"), .waiting("will be cancelled, except for cleanup steps")],
+        by: "parent", visit)
     }
     form.destroys = true
     form.command = CLICommand("execution cancel", execution.id).option("grace", form["grace"])

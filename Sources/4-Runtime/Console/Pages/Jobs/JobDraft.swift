@@ -227,9 +227,9 @@ struct JobDraft: Sendable {
     let aboutJob = try await check().filter {
       $0.code != .secretUnavailable || $0.subjects.first != secret?.name
     }
-    let warnings = try await aboutJob.map(\.message) + queueWarnings()
-    guard let secret, !secret.name.isEmpty else { return .warnings(warnings) }
-    return .warnings(warnings)
+    let warnings = visit.callouts(aboutJob) + .warnings(try await queueWarnings())
+    guard let secret, !secret.name.isEmpty else { return warnings }
+    return warnings
       + """
       <p>This also creates the secret \(HTML.code(secret.name)), available to \
       \(secret.audience).</p>

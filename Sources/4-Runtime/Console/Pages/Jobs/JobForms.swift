@@ -67,6 +67,7 @@ enum JobForms {
     var form = Form("Enable \(visit.name)", [], visit, back: .job(visit.name))
     form.about = "The job's schedules become active again, and its waiting executions start."
     form.command = CLICommand("job enable", visit.name)
+    try await form.plan(AffectedWork.resume, by: "job", visit)
     return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
       try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: visit.name))
     }
@@ -80,6 +81,7 @@ enum JobForms {
       running executions continue.
       """
     form.command = CLICommand("job disable", visit.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.stop, by: "job", visit)
     return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
         Methods.JobService.disableJob,
@@ -105,6 +107,7 @@ enum JobForms {
     (form.destroys, form.version) = (true, job.version)
     form.command = CLICommand("job delete", job.name)
       .option("live", form.values.changed.isEmpty ? "" : form["live_executions"].lowercased())
+    try await form.plan([.scheduled("will not take place")], by: "job", visit)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.JobService.deleteJob,

@@ -15,12 +15,35 @@ extension JobHealth {
   ///
   /// - Parameter details: text that follows them on the same line.
   func problem(_ details: HTML) -> HTML {
-    HTML([.excerpt(DisplayName.error(message), bytes: 400), details], separator: " ")
+    let text = state == .stuck ? DisplayName.problem(message) : message
+    return HTML([.excerpt(DisplayName.error(text), bytes: 400), details], separator: " ")
   }
 
   /// Returns the problem, with the suggested next step below it.
   func explanation(_ details: HTML = "") -> HTML {
-    .explanation(problem(details), nextStep: nextStep)
+    .explanation(problem(details), nextStep: .text(advice))
+  }
+
+  /// The next step in terms of the console's links and buttons. The node's own text names commands.
+  private var advice: String {
+    switch reason {
+    case .lastRunFailed: "Open the execution, fix the cause, and run the job again."
+    case .runningTooLong:
+      "Cancel the run if it is hanging. Otherwise, edit the job to allow more time."
+    case .runsSkipped where !execution.isEmpty:
+      "Open the blocking execution, and cancel it if it is hanging."
+    case .runsSkipped, .noRecentSuccess, .successMissing:
+      "Check the job's schedule and recent executions, or run the job now."
+    case .workerLost: "Restart the worker. If the host is permanently down, abandon the attempt."
+    case .stopFailed:
+      "Fix the launcher, or make sure that the command has ended and abandon the attempt."
+    case .noWorker: "Start a suitable worker, or edit the job to choose another host."
+    case .waitingTooLong, .paused: "Open the execution to see what it is waiting for."
+    case .stopped, .pauseImposed: "End the stop, or make it permanent if it is meant to last."
+    case .hostLeftOut: "Start the host's worker and run the job, or remove the host on its page."
+    case .workSkipped: "Read the execution's log. If work is rare, edit the job to allow more time."
+    default: nextStep
+    }
   }
 
   /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.
@@ -65,7 +88,7 @@ extension JobHealth {
 }
 
 extension HTML {
-  static func explanation(_ problem: HTML, nextStep: String) -> HTML {
-    #"\#(problem)<p class="hint next-step">\#(excerpt(nextStep, bytes: 400))</p>"#
+  static func explanation(_ problem: HTML, nextStep: HTML) -> HTML {
+    #"\#(problem)<p class="hint next-step">\#(nextStep)</p>"#
   }
 }

@@ -47,7 +47,7 @@ enum JobPages {
         .heading(.text(job.name), about: about, actions: actions),
         try await alerts(job, summary, visit),
         try await IncidentPages.callouts(job: job.name, visit),
-        .warnings(job.warnings), statistics(job, summary),
+        visit.callouts(job.codedWarnings), statistics(job, summary),
         .section("Command", job.commandBlock), StepsSection.html(job),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: scope)),

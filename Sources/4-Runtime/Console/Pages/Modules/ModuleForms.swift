@@ -9,6 +9,7 @@ enum ModuleForms {
       disabled.
       """
     form.command = CLICommand("module enable", visit.name)
+    try await form.plan([.waiting(AffectedWork.unblocked)], by: "module", visit)
     return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
       try await visit.perform(
         Methods.ModuleService.enableModule, EnableModuleRequest(module: visit.name))
@@ -24,6 +25,7 @@ enum ModuleForms {
       queued until the module is enabled again.
       """
     form.command = CLICommand("module disable", visit.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.stop, by: "module", visit)
     return form.submits("Disable", done: "Disabled \(visit.name).") { values in
       try await visit.perform(
         Methods.ModuleService.disableModule,
@@ -69,6 +71,8 @@ enum ModuleForms {
       """
     (form.destroys, form.version) = (true, module.version)
     form.command = CLICommand("module delete", module.name)
+    try await form.plan(
+      [.waiting("will be cancelled"), .scheduled("will not take place")], by: "module", visit)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ModuleService.deleteModule,

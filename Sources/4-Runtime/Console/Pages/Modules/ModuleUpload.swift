@@ -54,7 +54,7 @@ enum ModuleUpload {
       let answer = try await send(dryRun, from: source, visit)
       return """
         <p>Dry run of <b>\(answer.module?.name ?? "") \(answer.module?.moduleVersion ?? "")</b></p>\
-        \(HTML.warnings(answer.warnings))\(ModuleForms.changes(answer.changes))
+        \(visit.callouts(answer.codedWarnings))\(ModuleForms.changes(answer.changes))
         """
     }
     return form.submits("Apply") { _ in

@@ -111,14 +111,31 @@ enum IncidentPages {
         incident.id,
         [
           state(of: incident), incident.job.isEmpty ? .excerpt(incident.id) : .job(incident.job),
-          .explanation(details, nextStep: incident.nextStep), .time(incident.startTime), actions,
+          .explanation(details, nextStep: nextStep(of: incident)), .time(incident.startTime),
+          actions,
         ])
     }
     return table
   }
 
+  /// Links to the page whose buttons resolve the incident, if there is one.
+  private static func nextStep(of incident: Incident) -> HTML {
+    if !incident.job.isEmpty { return .link("View the job", .job(incident.job)) }
+    let subject = String(incident.id.drop { $0 != "/" }.dropFirst())
+    let pages: [String: Link] = [
+      "hosts": .host(subject), "queue": .queue(subject), "module": .module(subject),
+      "freeze": .freezes,
+      "notices": .notices, "heartbeat": .noticeSettings, "consumers": .consumers,
+      "tokens": .access, "authors": .schedules,
+    ]
+    let page = pages[String(incident.id.prefix { $0 != "/" })]
+    return page.map { .link("View and resolve", $0) } ?? .excerpt(incident.nextStep, bytes: 400)
+  }
+
   private static func summary(of incident: Incident) -> HTML {
-    .excerpt(DisplayName.error(incident.summary), bytes: 400)
+    let text =
+      incident.check == "notices" ? DisplayName.problem(incident.summary) : incident.summary
+    return .excerpt(DisplayName.error(text), bytes: 400)
   }
 
   static func affectedJobs(of incident: Incident) -> HTML {
@@ -143,7 +160,9 @@ enum IncidentPages {
   }
 
   private static func author(of silence: Silence) -> HTML {
-    .author(of: Pause(note: silence.note, author: silence.creator, startTime: silence.createTime))
+    var pause = Pause(note: silence.note, author: silence.creator, startTime: silence.createTime)
+    pause.untilTime = silence.untilTime
+    return .author(of: pause)
   }
 
   private static func acknowledgeButton(_ incident: Incident, _ rights: RequestContext) -> HTML {

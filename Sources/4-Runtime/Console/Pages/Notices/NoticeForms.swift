@@ -4,6 +4,8 @@ import Messages
 import Units
 
 enum NoticeForms {
+  private static let passwordSecret = "carillon/smtp-password"
+
   static var settingsRows: [FormRow<NoticeSettings>] {
     let usual: [FormRow<NoticeSettings>] = [
       FormRow<NoticeSettings>.lines(
@@ -28,7 +30,8 @@ enum NoticeForms {
       .text("smtp_user", \.smtpUser, "smtp-user", "SMTP user"),
       .text(
         "smtp_password_secret", \.smtpPasswordSecret, "smtp-password-secret",
-        "SMTP password secret", hint: "The name of the secret that contains the password."),
+        "SMTP password secret",
+        hint: "The secret in which the password is stored. Default: \(passwordSecret)."),
       .list(
         "allowed_hosts", \.allowedHosts, "allow", "Allowed webhook hosts",
         hint: "HOST, HOST:PORT or *.DOMAIN. Separate entries with commas."),
@@ -70,7 +73,10 @@ enum NoticeForms {
 
   static func settings(_ visit: RequestContext) async throws -> Form {
     let (stored, rows) = (try await storedSettings(visit), settingsRows)
-    var form = Form("Notification settings", rows.map { $0.field(stored) }, visit, back: .notices)
+    let password = Field(
+      "value", "SMTP password", .secret, hint: "Leave empty to keep the current password.")
+    let fields = rows.flatMap { [$0.field(stored)] + ($0.path == "smtp_user" ? [password] : []) }
+    var form = Form("Notification settings", fields, visit, back: .notices)
     form.about =
       """
       After you save, undelivered notifications are retried \
@@ -79,14 +85,39 @@ enum NoticeForms {
     form.version = stored.version
     form.command = command(changing: stored, form.values)
     return form.submits("Save") { values in
-      // An empty mask would mean every field.
-      guard !values.changed.isEmpty else { return .done("No changes to save.", at: .notices) }
-      try await visit.perform(
-        Methods.NoticeService.updateNoticeSettings,
-        UpdateNoticeSettingsRequest(
-          settings: try rows.read(values, into: stored), updateMask: values.changed,
-          expectedVersion: values.version))
-      return .done("Saved.", at: .notices)
+      var settings = try rows.read(values, into: stored)
+      var (mask, value) = (
+        values.changed.filter { $0 != password.name }, values.bytes(password.name)
+      )
+      if !value.isEmpty, settings.smtpPasswordSecret.isEmpty {
+        settings.smtpPasswordSecret = passwordSecret
+        mask.append("smtp_password_secret")
+      }
+      func save(isDryRun: Bool) async throws {
+        // An empty mask would mean every field.
+        guard !mask.isEmpty else { return }
+        try await visit.perform(
+          Methods.NoticeService.updateNoticeSettings,
+          UpdateNoticeSettingsRequest(
+            settings: settings, updateMask: mask, expectedVersion: values.version,
+            validateOnly: isDryRun))
+      }
+      if !value.isEmpty {
+        // A rejected form must not replace the password.
+        try await save(isDryRun: true)
+        let secret = Secret(name: settings.smtpPasswordSecret, value: value, noJobs: true)
+        do { try await secret.create(visit) } catch let problem as HTTPProblem
+          where problem.failure.code == .alreadyExists
+        {
+          try await secret.update(["value"], version: 0, visit)
+        }
+      }
+      try await save(isDryRun: false)
+      let test = (Link.notices / "-" / "test").with("recipient", settings.operators.first ?? "")
+      let isNewServer = settings.smtpUrl != stored.smtpUrl && !settings.smtpUrl.isEmpty
+      return .done(
+        values.changed.isEmpty ? "No changes to save." : "Saved.", at: isNewServer ? test : .notices
+      )
     }
   }
 
@@ -104,7 +135,10 @@ enum NoticeForms {
 
   static func test(_ visit: RequestContext) async throws -> Form {
     var form = Form("Send test notification", [recipient], visit, back: .notices)
-    form.about = "The leader sends a sample notification and waits until the recipient accepts it."
+    form.about = """
+      The leader sends a sample notification and waits until the recipient accepts it. If it fails, \
+      check the \(HTML.link("notification settings", .noticeSettings)).
+      """
     form.command = CLICommand("notification test", form["recipient"])
     return form.submits("Send", done: "Test notification delivered.") { values in
       // The call has no idempotency key, so it is never retried automatically.

@@ -23,7 +23,8 @@ enum NoticePages {
       "Notifications", refresh: 2,
       [
         .heading(title, actions: actions(visit)),
-        tabs(request.undelivered ? undelivered : .notices), obstacles(list.notices, visit),
+        tabs(request.undelivered ? undelivered : .notices), try await missingServer(visit),
+        obstacles(list.notices, visit),
         table(list.notices).html(ifEmpty: nothing), listing.pager(list.nextPageToken),
       ])
   }
@@ -79,7 +80,7 @@ enum NoticePages {
     ])
     let buttons = [
       button("Send test…", (.notices / "-" / "test").with("recipient", channel.name), visit),
-      button("Edit…", channel.link / "edit", visit),
+      visit.noticeSettingsButton, button("Edit…", channel.link / "edit", visit),
       button("Delete…", channel.link / "delete", visit),
     ]
     return Page(
@@ -88,7 +89,7 @@ enum NoticePages {
         .heading(
           "\(HTML.link("Notification channel", .noticeChannels)) \(channel.name)",
           about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
-        .warnings(channel.warnings), obstacles(recent.notices, visit), .section("Details", details),
+        obstacles(recent.notices, visit), .section("Details", details),
         .section("Recent notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
       ])
   }
@@ -98,14 +99,26 @@ enum NoticePages {
   static func oversight(_ visit: RequestContext) async throws -> HTML {
     guard visit.overCluster.may(.admin) else { return "" }
     let settings = try await NoticeForms.storedSettings(visit)
-    let list: ListNoticeChannelsResponse = try await visit.read(
-      Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
     return .section(
-      "Cluster monitoring", aside: button("Settings…", .notices / "-" / "settings", visit),
+      "Cluster monitoring", aside: button("Settings…", .noticeSettings, visit),
       .facts([
-        ("Operators", .text(settings.operatorsText(channels: list.channels))),
+        ("Operators", .text(settings.operatorsText(channels: try await allChannels(visit)))),
         ("Heartbeat", settings.heartbeatStatus),
       ]))
+  }
+
+  static func allChannels(_ visit: RequestContext) async throws -> [NoticeChannel] {
+    let list: ListNoticeChannelsResponse = try await visit.read(
+      Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
+    return list.channels
+  }
+
+  private static func missingServer(_ visit: RequestContext) async throws -> HTML {
+    guard visit.overCluster.may(.admin), try await NoticeForms.storedSettings(visit).smtpUrl.isEmpty
+    else { return "" }
+    return .callout(
+      .warning, "No mail server is configured, so emails cannot be sent.",
+      actions: button("Set up email…", .noticeSettings, visit))
   }
 
   private static func table(_ notices: [JobNotice]) -> Table {
@@ -154,14 +167,14 @@ enum NoticePages {
         var discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
         if notice.state == .rejected { discard = discard.with("rejected", "true") }
         let buttons = [
-          button("Retry…", .notices / "-" / "retry", visit),
+          visit.noticeSettingsButton, button("Retry…", .notices / "-" / "retry", visit),
           button("Discard…", discard, visit),
         ]
         return HTML.callout(
           .warning,
           """
           Not delivered to \(notice.recipient): \
-          \(DisplayName.message(notice.lastError)).\(if: notice.nextTryTime != nil, " Next attempt: \(HTML.time(notice.nextTryTime))")
+          \(DisplayName.problem(notice.lastError)).\(if: notice.nextTryTime != nil, " Next attempt: \(HTML.time(notice.nextTryTime))")
           """, actions: HTML(buttons, separator: " "))
       })
   }
@@ -181,7 +194,7 @@ enum NoticePages {
   private static func actions(_ visit: RequestContext) -> [HTML] {
     [
       button("Send test…", .notices / "-" / "test", visit),
-      button("Settings…", .notices / "-" / "settings", visit),
+      button("Settings…", .noticeSettings, visit),
     ]
   }
 
@@ -191,6 +204,13 @@ enum NoticePages {
 }
 
 extension NoticeSettings {
+  /// Whether an operator has a webhook, or an address and a mail server.
+  func reachesOperators(channels: [NoticeChannel]) -> Bool {
+    let own = channels.filter { $0.allJobs || operators.contains($0.name) }
+    let hasAddress = operators.contains { $0.contains("@") || !mailDomain.isEmpty }
+    return smtpUrl.isEmpty ? own.contains(where: \.addresses.isEmpty) : hasAddress || !own.isEmpty
+  }
+
   func operatorsText(channels: [NoticeChannel]) -> String {
     guard operators.isEmpty else {
       let subscribed = channels.filter { $0.allJobs && $0.on.contains(.cluster) }.map(\.name)

@@ -83,12 +83,19 @@ enum FreezePages {
       executions continue, and new ones wait. \(HTML.link("View freeze history", .freezes))
       """
     let end = try? form.values.stopEnd()
-    let wait = end.map { $0 - visit.now }
-    form.preview =
-      wait.map {
-        $0 > .zero
-          ? "<p>The freeze ends in \(HTML.duration($0)).</p>" : "<p>That time is in the past.</p>"
-      } ?? ""
+    @Sendable func request(_ values: FormValues, isDryRun: Bool) throws -> FreezeRequest {
+      FreezeRequest(
+        scope: values.choice("scope"), filter: values.text("filter"), note: values.text("note"),
+        untilTime: try values.stopEnd(), validateOnly: isDryRun, permanent: values.isPermanent)
+    }
+    try await form.tryOut(visit) { values in
+      let freeze: FreezeRecord = try await visit.write(
+        Methods.QueueService.freeze, request(values, isDryRun: true))
+      let kinds = freeze.scope == .queues ? AffectedWork.hold : AffectedWork.stop
+      let ending: HTML =
+        end.map { "<p>The freeze ends in \(HTML.duration($0 - visit.now)).</p>" } ?? ""
+      return ending + (try await plan(kinds, of: freeze, until: end, visit))
+    }
     form.command = CLICommand("freeze").option("until", end?.stamp ?? "").option(
       "note", form["note"]
     )
@@ -96,12 +103,19 @@ enum FreezePages {
     .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
     .option("filter", form["filter"])
     return form.submits("Freeze", done: "") { values in
-      try await visit.perform(
-        Methods.QueueService.freeze,
-        FreezeRequest(
-          scope: values.choice("scope"), filter: values.text("filter"), note: values.text("note"),
-          untilTime: try values.stopEnd(), permanent: values.isPermanent))
+      try await visit.perform(Methods.QueueService.freeze, request(values, isDryRun: false))
     }
+  }
+
+  /// Lists cannot evaluate a freeze's filter, so a partial freeze shows only the node's count.
+  private static func plan(
+    _ kinds: [AffectedWork], of freeze: FreezeRecord, until end: Instant?, _ visit: RequestContext
+  ) async throws -> HTML {
+    guard freeze.filter.isEmpty, freeze.scope != .modules else {
+      return "<p>Matching jobs, queues and schedules: <b>\(freeze.touches)</b></p>"
+    }
+    return try await visit.plan(
+      freeze.scope == .schedules ? kinds.suffix(1) : kinds, of: "", until: end)
   }
 
   static func unfreeze(_ visit: RequestContext) async throws -> Form {
@@ -122,6 +136,13 @@ enum FreezePages {
       """
     form.command = CLICommand("unfreeze", visit.name).flag(
       "run-missed", if: isOver || form.values.flag("make_up"))
+    try await form.tryOut(visit) { _ in
+      let list: ListFreezesResponse = try await visit.read(
+        Methods.QueueService.listFreezes, ListFreezesRequest(pageSize: 1_000, includeEnded: true))
+      guard let freeze = list.freezes.first(where: { $0.id == visit.name }) else { return "" }
+      return "<p>The freeze has skipped <b>\(freeze.leftOut.of("scheduled run"))</b>.</p>"
+        + (try await plan(isOver ? [] : AffectedWork.resume, of: freeze, until: nil, visit))
+    }
     return form.submits(
       verb, done: isOver ? "The missed runs are being started." : "The freeze has ended."
     ) {

@@ -49,6 +49,7 @@ enum HostMaintenancePages {
     var form = Form("Resume host \(visit.name)", [], visit, back: .host(visit.name))
     form.about = "The host gets work again, including the runs that have waited for it."
     form.command = CLICommand("host resume", visit.name)
+    try await form.plan([.scheduled("can use this host")], by: "host", visit)
     return form.submits("Resume", done: "Resumed host \(visit.name).") { _ in
       try await visit.perform(Methods.HostService.resumeHost, ResumeHostRequest(host: visit.name))
     }

@@ -30,6 +30,7 @@ enum HostPages {
           "Hosts", about: .text(counts.joined(separator: ", ")),
           actions: [
             OneOffForm.button(visit),
+            JoinForm.button(visit),
             visit.overCluster.button("Add SSH host…", HostForm.link, for: .admin),
           ]
         ), tabs(.hosts),

@@ -35,7 +35,6 @@ enum QueueForms {
     let until = Field(
       "until_time", "Until", .moment, hint: "Leave empty to pause until someone resumes the queue."
     )
-    .suggesting("morning")
     var form = Form(
       "Pause queue \(visit.name)", [.note, until, .permanent], visit, back: .queue(visit.name))
     form.about =
@@ -44,6 +43,7 @@ enum QueueForms {
       and running executions continue.
       """
     form.command = CLICommand("queue pause", visit.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.hold, by: "queue", visit)
     return form.submits("Pause", done: "Paused queue \(visit.name).") { values in
       try await visit.perform(
         Methods.QueueService.pauseQueue,
@@ -57,6 +57,7 @@ enum QueueForms {
     var form = Form("Resume queue \(visit.name)", [], visit, back: .queue(visit.name))
     form.about = "The waiting executions in the queue start."
     form.command = CLICommand("queue resume", visit.name)
+    try await form.plan(AffectedWork.resume, by: "queue", visit)
     return form.submits("Resume", done: "Resumed queue \(visit.name).") { _ in
       try await visit.perform(
         Methods.QueueService.resumeQueue, ResumeQueueRequest(queue: visit.name))

@@ -19,26 +19,22 @@ enum WorkerPages {
     let isWhole = listing.pageToken.isEmpty && list.nextPageToken.isEmpty
     let summary =
       "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
-    let joining: HTML = """
-      <p class="note">To add a host, run <code>clusterctl worker join-command HOST</code>, and \
-      then run the printed command on that host.</p>
-      """
     let nothing = listing.nothing(
       "worker",
       otherwise:
         """
-        No workers are connected, so no jobs can run. Start a node with <code>--workers \
+        No workers are connected, so no jobs can run. Add a host, or start a node with <code>--workers \
         4</code>.
         """)
     return Page(
       "Workers",
       [
-        .heading("Workers", about: table.isEmpty ? "" : .text(summary)),
+        .heading(
+          "Workers", about: table.isEmpty ? "" : .text(summary), actions: [JoinForm.button(visit)]),
         HostPages.tabs(.workers),
         listing.box(example: "Search by name, or filter: draining = true"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note), HostPages.section(absent: absent, visit),
-        visit.overCluster.may(.admin) ? joining : "",
       ])
   }
 
@@ -149,6 +145,9 @@ enum WorkerPages {
       \(HTML.link("drain its host", Link.host(worker.hostLabel) / "drain")) instead.
       """
     form.command = CLICommand("worker drain", worker.name).option("note", form["note"])
+    try await form.tryOut(visit) { _ in
+      try await visit.plan([.running()], of: FilterText.term("worker", worker.name))
+    }
     return form.submits("Drain", done: "Draining \(worker.name).") { values in
       try await visit.perform(
         Methods.WorkerService.drainWorker,

@@ -8,15 +8,24 @@ enum ScheduleForms {
     Form("\(verb) \(visit.schedulePath)", fields, visit, back: visit.scheduleLink)
   }
 
+  private static func plan(_ effect: String, in form: inout Form, _ visit: RequestContext)
+    async throws
+  {
+    let filter = FilterText.all(zip(["job", "name"], visit.names).map { FilterText.term($0, $1) })
+    try await form.tryOut(visit) {
+      try await visit.plan([.scheduled(effect)], of: filter, until: $0.stopEnd())
+    }
+  }
+
   static func pause(_ visit: RequestContext) async throws -> Form {
     let until = Field(
       "until_time", "Until", .moment,
       hint: "Leave empty to pause until someone resumes the schedule."
     )
-    .suggesting("morning")
     var form = form("Pause", [.note, until, .permanent], visit)
     form.about = "The schedule starts no runs until it is resumed. Its active executions continue."
     form.command = CLICommand("schedule pause", visit.schedulePath).stopOptions(form.values)
+    try await plan("will be skipped", in: &form, visit)
     return form.submits("Pause", done: "Paused \(visit.schedulePath).") { values in
       try await visit.perform(
         Methods.ScheduleService.pauseSchedule,
@@ -30,6 +39,7 @@ enum ScheduleForms {
     var form = form("Resume", [], visit)
     form.about = "The schedule continues with its next scheduled run."
     form.command = CLICommand("schedule resume", visit.schedulePath)
+    try await form.tryOut(visit) { _ in try await CronFields.preview(of: visit.schedule(), visit) }
     return form.submits("Resume", done: "Resumed \(visit.schedulePath).") { _ in
       try await visit.perform(
         Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: visit.schedulePath))
@@ -42,6 +52,12 @@ enum ScheduleForms {
     form.about = "Runs the job once with the schedule's payload. Scheduled runs are not affected."
     form.command = CLICommand("schedule trigger", visit.schedulePath).option(
       "overlap", form.values.flag("anyway") ? "allow" : "")
+    try await form.tryOut(visit) { _ in
+      let schedule = try await visit.schedule()
+      let run = EnqueueRequest(job: schedule.job, queue: schedule.queue)
+      return "<p>The schedule has \(schedule.liveExecutions.of("active run")).</p>"
+        + (try await visit.preview(PreviewRunRequest(request: run)))
+    }
     return form.submits("Run now") { values in
       let answer: TriggerScheduleResponse = try await visit.write(
         Methods.ScheduleService.triggerSchedule,
@@ -149,6 +165,7 @@ enum ScheduleForms {
       """
     (form.destroys, form.version) = (true, schedule.version)
     form.command = CLICommand("schedule delete", schedule.path)
+    try await plan("will not take place", in: &form, visit)
     return form.submits("Delete") { values in
       try await visit.perform(
         Methods.ScheduleService.deleteSchedule,

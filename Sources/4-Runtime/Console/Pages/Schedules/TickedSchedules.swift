@@ -30,7 +30,7 @@ enum TickedSchedules {
       var remark: HTML = pauses ? "is already paused, and keeps its reason" : "is not paused"
       if let schedule, (schedule.pause == nil) == pauses {
         affected.append(path)
-        remark = schedule.when
+        remark = .line(schedule.when, schedule.nextRunTime.map { "next run \(HTML.time($0))" })
       }
       rows.append("<li><b>\(path)</b> \(schedule == nil ? "does not exist" : remark)</li>")
     }

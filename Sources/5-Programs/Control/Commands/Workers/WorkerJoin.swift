@@ -60,12 +60,8 @@ struct WorkerJoin: ClusterCommand {
   var flags: [String] = []
 
   func validate() throws {
-    guard
-      host.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9._\-]{0,89}/.matchingSemantics(.unicodeScalar))
-        != nil
-    else {
-      throw ValidationError(
-        "invalid host name '\(host)': use 1 to 90 letters, digits, '.', '_' and '-'")
+    guard JoinLine.isHostName(host) else {
+      throw ValidationError("invalid host name '\(host)': \(JoinLine.hostNameRule)")
     }
     for text in label + user + flags + [data ?? ""]
     where text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F }) {
@@ -95,9 +91,9 @@ struct WorkerJoin: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let lifetime = try NewToken.lifetime(days: days)
     let addresses = try await addresses(cluster)
-    var line = JoinLine(
-      host: host, endpoints: addresses.map(\.description), labels: try labels(), users: user,
-      queues: queue, flags: flags, data: data)
+    var line = JoinLine(host: host, endpoints: addresses.map(\.description))
+    (line.labels, line.users, line.queues) = (try labels(), user, queue)
+    (line.flags, line.data) = (flags, data)
     let authorities = cluster.options.certificates?.authorities ?? []
     line.authority = String(decoding: authorities.flatMap(\.pem), as: UTF8.self)
     let caller: WhoAmIResponse = try await cluster.read(
@@ -108,7 +104,7 @@ struct WorkerJoin: ClusterCommand {
           "a worker will not send its token to \(exposed) without TLS",
           hint: "specify the cluster's CA certificate with --tls-authority FILE", status: .usage)
       }
-      line.token = try await makeToken(for: lifetime, cluster)
+      line.token = try await makeToken(for: line.principal, lifetime, cluster)
     }
     if let end = authorities.map(\.end).max() {
       Terminal.printError(
@@ -142,8 +138,9 @@ struct WorkerJoin: ClusterCommand {
     return members.isEmpty ? cluster.context.addresses : members
   }
 
-  private func makeToken(for lifetime: TimeSpan?, _ cluster: Cluster) async throws -> AccessToken {
-    let who = "worker-\(host.lowercased())"
+  private func makeToken(for who: String, _ lifetime: TimeSpan?, _ cluster: Cluster) async throws
+    -> AccessToken
+  {
     // A token has all the roles of its principal, so the principal must be only a worker.
     if let other = try await cluster.bindings(of: who).first(where: { $0.role != .worker }) {
       throw Problem(

@@ -1,24 +1,35 @@
-internal import Messages
-internal import Units
+package import Units
 
 /// The shell command that joins a host to the cluster as a worker.
 package struct JoinLine {
-  var host: String
-  var endpoints: [String]
-  var labels: [Label] = []
-  var users: [String] = []
-  var queues: [String] = []
+  package var host: String
+  package var endpoints: [String]
+  package var labels: [Label] = []
+  package var users: [String] = []
+  package var queues: [String] = []
   /// Additional flags for `clusterd worker`.
-  var flags: [String] = []
+  package var flags: [String] = []
   /// The data directory of a foreground worker, or nil for the default.
-  var data: String?
-  var token: AccessToken?
+  package var data: String?
+  package var token: AccessToken?
   /// The CA certificates in PEM format. Empty if the cluster does not use TLS.
-  var authority = ""
+  package var authority = ""
 
-  var service: String { command("sudo carillon-join") }
+  package static let hostNameRule = "use 1 to 90 letters, digits, '.', '_' and '-'"
 
-  var foreground: String {
+  package init(host: String, endpoints: [String]) {
+    (self.host, self.endpoints) = (host, endpoints)
+  }
+
+  package static func isHostName(_ name: String) -> Bool {
+    name.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9._\-]{0,89}/.matchingSemantics(.unicodeScalar)) != nil
+  }
+
+  package var principal: String { "worker-\(host.lowercased())" }
+
+  package var service: String { command("sudo carillon-join") }
+
+  package var foreground: String {
     // Only root can switch to other users, and those users cannot access root's home directory.
     let (sudo, index) =
       users.isEmpty ? ("", "\"$HOME\"/.local/state/carillon-") : ("sudo ", "/var/lib/carillon-")

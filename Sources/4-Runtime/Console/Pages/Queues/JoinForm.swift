@@ -1,0 +1,66 @@
+import GRPC
+import Gateway
+import Messages
+import Units
+
+extension ClusterStatus {
+  var addresses: [String] { members.filter { $0.role != .announced }.map(\.address) }
+}
+
+/// The form that creates the command with which a host joins as a worker.
+enum JoinForm {
+  static func button(_ visit: RequestContext) -> HTML {
+    visit.overCluster.button("Add host…", .hosts / "-" / "join", for: .admin)
+  }
+
+  static func make(_ visit: RequestContext) async throws -> Form {
+    try visit.overCluster.requireForForm(.admin)
+    let members = try await visit.status().addresses.joined(separator: ",")
+    let fields = [
+      Field("host", "Name", hint: "For example, db1.").required,
+      Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line, such as role=db."),
+      Field("address", "Addresses at which the host reaches the nodes", .text, members).required,
+    ]
+    var form = Form("Add a host", fields, visit, back: .hosts)
+    form.about = "The next page shows the command that starts a worker on the host."
+    return form.submits("Show join command") { values in
+      var line = JoinLine(host: values.text("host"), endpoints: values.list("address"))
+      (line.labels, line.authority) = (try values.labels("labels"), visit.node.access.authority())
+      let addresses = line.endpoints.compactMap { Address($0) }
+      let isLocal = addresses.allSatisfy(\.isLoopback)
+      func require(_ holds: Bool, _ field: String, _ problem: String) throws {
+        if !holds { throw Failure.field(field, .fieldInvalid, problem) }
+      }
+      try require(JoinLine.isHostName(line.host), "host", JoinLine.hostNameRule)
+      try require(!line.labels.contains { $0.key == "host" }, "labels", "the name sets 'host'")
+      try require(addresses.count == max(1, line.endpoints.count), "address", "use HOST:PORT")
+      func page(_ token: AccessToken?) -> Page {
+        line.token = token
+        let warning: HTML = "These addresses are reachable only from the nodes' own machine."
+        let content: HTML = """
+          <div class="form"><h1>Join \(line.host)</h1>\(if: isLocal, .callout(.warning, warning))\
+          <p>Install Carillon's package on the host, and run this command there.\
+          \(if: token != nil, " It contains a new token, and cannot be shown again.")</p>\
+          <pre class="command">\(line.service)</pre><p>Or run the worker in the foreground:</p>\
+          <pre class="command">\(line.foreground)</pre><p>\(HTML.link("View hosts", .hosts))</p></div>
+          """
+        return Page("Join \(line.host)", refresh: 0, [content])
+      }
+      guard visit.identity.accessEnabled else { return .show(page(nil)) }
+      try require(isLocal || !line.authority.isEmpty, "address", "a remote worker requires TLS")
+      // A token has all the roles of its principal, so the principal must be only a worker.
+      let who = line.principal
+      let list: ListBindingsResponse = try await visit.read(
+        Methods.AccessService.listBindings,
+        ListBindingsRequest(filter: FilterText.term("principal", who)))
+      try require(
+        list.bindings.allSatisfy { $0.role == .worker }, "host",
+        "'\(who)' has more than the worker role: remove its other roles on the Access page")
+      // A host that joins again keeps the scope of its role.
+      let binding = list.bindings.isEmpty ? Binding(principal: who, role: .worker) : nil
+      return try await AccessForms.issue(
+        Methods.AccessService.createToken, to: who, visit, page: page
+      ) { CreateTokenRequest(token: Token(principal: who), secretHash: $0, binding: binding) }
+    }
+  }
+}

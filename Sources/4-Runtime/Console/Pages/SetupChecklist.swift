@@ -1,0 +1,55 @@
+import Messages
+
+/// The overview's checklist for a new cluster. The cluster's state decides which items are done.
+enum SetupChecklist {
+  /// A cluster with more jobs is no longer new, so its overview saves the checklist's reads.
+  private static let maxJobs = 50
+
+  static func html(_ status: ClusterStatus, _ visit: RequestContext) async throws -> HTML {
+    guard status.jobs <= maxJobs, !status.executions.isEmpty else { return "" }
+    let create =
+      visit.button("New job…", .jobs / "-" / "new", isMain: true)
+      + visit.button("New flow…", .jobs / "-" / "new-flow")
+      + visit.button("Upload module…", .modules / "-" / "apply")
+    guard visit.overCluster.may(.admin) else {
+      return .callout(.running, status.jobs == 0 ? "No jobs yet." : "", actions: create)
+    }
+    let hosts: ListHostsResponse? = try await visit.readIfServed(
+      Methods.HostService.listHosts, ListHostsRequest(pageSize: 2))
+    let settings = try await NoticeForms.storedSettings(visit)
+    let canAlert = settings.reachesOperators(channels: try await NoticePages.allChannels(visit))
+    var (items, done) = ([HTML](), 0)
+    func add(_ title: String, _ isDone: Bool, _ about: HTML, _ actions: HTML = "") {
+      if isDone { done += 1 }
+      let badge = isDone ? Badge.html("Done", .done) : Badge.html("To do", .coming)
+      items.append(
+        """
+        <li><div>\(badge) <b>\(title)</b>\(if: !isDone, #"<div class="muted">\#(about)</div>"#)</div>\
+        <div class="actions">\(if: !isDone, actions)</div></li>
+        """)
+    }
+    add("Create a job", status.jobs > 0, "Schedule a command, or a flow of several steps.", create)
+    add(
+      "Choose where alerts go", canAlert,
+      "Enter a mail server and the operators' addresses, or subscribe a webhook to all jobs.",
+      visit.button("Set up email…", .noticeSettings)
+        + visit.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
+    add(
+      "Add a second host", (hosts?.hosts.count ?? 0) > 1,
+      "Start a worker on another machine, or reach that machine through SSH.",
+      JoinForm.button(visit) + visit.button("Add SSH host…", HostForm.link))
+    add(
+      "Run three nodes", status.voters >= 3, "Three nodes keep running if one of them fails.",
+      visit.button("Add member…", ClusterPage.members / "-" / "add"))
+    let save = CLICommand("snapshot save", "backup.carillon")
+      .option("endpoint", status.addresses.joined(separator: ","))
+    add(
+      "Take a backup", status.lastBackupTime != nil,
+      #"Run this command, and keep the file on another machine.<pre class="command">\#(save.text)</pre>"#
+    )
+    return .section(
+      "Set up this cluster",
+      aside: #"<button class="scripted" popovertarget="keys">Hide…</button>"#,
+      done == items.count ? "" : #"<ol class="card" id="checklist">\#(items)</ol>"#)
+  }
+}
