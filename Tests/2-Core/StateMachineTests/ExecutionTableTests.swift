@@ -40,6 +40,30 @@ import Units
     }
   }
 
+  @Test func aWaitingExecutionStaysSmall() {
+    #expect(MemoryLayout<LiveExecution>.stride == 80)
+    #expect(MemoryLayout<LiveBrief>.stride == 16)
+    #expect(MemoryLayout<ReadyQueue.Item>.stride == 24)
+  }
+
+  @Test func aPlainExecutionAllocatesOnlyWhenItStarts() throws {
+    func boxes(_ live: LiveExecution) -> [String] {
+      Mirror(reflecting: live).children.filter { field in
+        Mirror(reflecting: field.value).descendant("box", "some") != nil
+      }.compactMap(\.label)
+    }
+    var new = LiveExecution()
+    (new.id, new.phase, new.footprint) = (RecordID(9), .waiting, Footprint(payloadBytes: 256))
+    (new.root, new.labelHashes, new.options) = (new.id, [], ExecutionOptions())
+    (new.startBy, new.placement, new.chain, new.cause) = (.epoch, nil, [], .none)
+    let record = new.encoded(job: RecordID(1), version: 1, queue: "default")
+    var loaded = try #require(LiveExecution.decode(new.id, record)).execution
+    #expect(loaded == new)
+    #expect(boxes(new).isEmpty && boxes(loaded).isEmpty)
+    loaded.start(RecordID(10), RecordID(2), at: .epoch, for: .seconds(1))
+    #expect(boxes(loaded) == ["attempts"])
+  }
+
   private static func compare(_ table: ExecutionTable, _ known: [RecordID: Int32]) {
     #expect(table.count == known.count)
     #expect(known.allSatisfy { table.slot(of: $0.key) == $0.value && table[$0.value].id == $0.key })

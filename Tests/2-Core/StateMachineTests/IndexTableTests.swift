@@ -10,21 +10,37 @@ import Units
     var generator = SeededGenerator(seed: seed)
     var table = IndexTable()
     var truth: [RecordID: Int32] = [:]
+    var slab: [RecordID] = []
     for step in 0..<20_000 {
       let id = draw(&generator, seed)
+      slab.append(id)
+      if let index = truth.removeValue(forKey: id) { table.remove(id, at: index) }
       // The table grows, shrinks, and grows again.
       if generator.below(10) < (step / 4_000 % 2 == 0 ? 6 : 3) {
-        table.set(id, to: Int32(step))
+        table.insert(id, at: Int32(step))
         truth[id] = Int32(step)
-      } else {
-        table.remove(id)
-        truth[id] = nil
       }
       #expect(table.count == truth.count)
       let other = draw(&generator, seed)
-      #expect(table.index(of: other) == truth[other])
+      #expect(table.index(of: other, idAt: { slab[Int($0)] }) == truth[other])
     }
-    for (id, place) in truth { #expect(table.index(of: id) == place) }
+    for (id, place) in truth { #expect(table.index(of: id, idAt: { slab[Int($0)] }) == place) }
+  }
+
+  @Test func idsWithTheSameTagStayApart() {
+    // The hashes of these ids differ only in their lowest six bits.
+    let slab = [
+      RecordID(0xEF41_F0CC_9BB9_9E80), RecordID(0x7E36_0FD9_6575_3868),
+      RecordID(0x0D2A_2EE6_2F30_D250),
+    ]
+    var table = IndexTable()
+    func indexes() -> [Int32?] { slab.map { id in table.index(of: id) { slab[Int($0)] } } }
+    table.insert(slab[0], at: 0)
+    table.insert(slab[1], at: 1)
+    #expect(indexes() == [0, 1, nil])
+    table.insert(slab[2], at: 2)
+    table.remove(slab[1], at: 1)
+    #expect(indexes() == [0, nil, 2])
   }
 
   /// IDs as entries create them: a few positions at many indexes, or many positions at a few.

@@ -28,7 +28,7 @@ struct ExecutionTable: Sendable {
 
   var count: Int { slotsByID.count }
 
-  func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) }
+  func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) { self[$0].id } }
 
   subscript(slot: Int32) -> LiveExecution {
     @inline(__always) _read {
@@ -69,7 +69,7 @@ struct ExecutionTable: Sendable {
     let isOnly = chunks[open].used == 1
     chunks[open].summary.insert(execution, at: index, isOnly: isOnly)
     let slot = ExecutionTable.slot(chunk: open, place: index)
-    slotsByID.set(execution.id, to: slot)
+    slotsByID.insert(execution.id, at: slot)
     if let rule = execution.placement { self[slot].placement = placements.add(rule) }
     link(slot)
     return slot
@@ -92,7 +92,7 @@ struct ExecutionTable: Sendable {
 
   mutating func remove(_ slot: Int32) {
     if let rule = self[slot].placement { placements.remove(rule) }
-    slotsByID.remove(self[slot].id)
+    slotsByID.remove(self[slot].id, at: slot)
     unlink(slot)
     self[slot] = LiveExecution()
     let chunk = Int(slot) >> ExecutionTable.bits
@@ -132,7 +132,7 @@ struct ExecutionTable: Sendable {
     while ends.count <= job { ends.append((-1, -1)) }
     var previous = ends[job].last
     if previous >= 0, id < self[previous].id,
-      let neighbour = slotsByID.index(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
+      let neighbour = self.slot(of: RecordID(id.rawValue - 1)), self[neighbour].job == job
     {
       // A large batch is created in steps, while newer executions of the job already exist.
       previous = neighbour

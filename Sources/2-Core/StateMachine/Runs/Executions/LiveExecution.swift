@@ -3,6 +3,8 @@ import Units
 
 /// An execution that has not ended. It has only the few fields that decisions need, and is kept
 /// both in memory and in the store. All other fields are in its `NewExecutionRecord`.
+///
+/// Only the fields that every waiting execution needs are inline, in an order that needs no padding.
 struct LiveExecution: Sendable, Hashable {
   enum Phase: UInt8, Sendable, Hashable {
     /// A free slot of the table.
@@ -17,46 +19,75 @@ struct LiveExecution: Sendable, Hashable {
   var priority: UInt8 = 5
   /// Stored in the upper four bits of the `phase` byte.
   var role = ScheduleRole.own
+  /// Whether the execution is in its version's `ReadyQueue`. Not stored.
+  var isReady = false
+  var blocks: Blocks = []
+  /// Whether the execution may be crashing its workers (see `SuspectTable`). Stored in
+  /// the highest bit of `lost`.
+  var isSuspect = false
+  /// The number of grants so far, which is also the number of the last attempt.
+  var attempt: UInt16 = 0
   /// Slots in `StateMachine.jobs`, `.versions` and `.queues`. Not stored.
   var job: Int32 = -1
   var version: Int32 = -1
   var queue: Int32 = -1
-  /// Whether the execution is in its version's `ReadyQueue`. Not stored.
-  var isReady = false
-  var blocks: Blocks = []
   /// The slots of the job's previous and next execution. Maintained by `ExecutionTable`, and not
   /// stored.
   var previous: Int32 = -1
   var next: Int32 = -1
+  /// Part of `footprint`. The maximum means that there is no footprint.
+  private var payloadBytes = UInt32.max
 
   var created = Instant.epoch
   /// The original due time. It orders executions of equal priority, and does not change on a retry.
   var due = Instant.epoch
   var notBefore = Instant.epoch
   /// The execution becomes EXPIRED if it has not started by this time. The epoch means never.
-  var startBy = Instant.epoch
+  var startBy: Instant {
+    get { extras.box?.value.startBy ?? .epoch }
+    set { if newValue != startBy { extras.edit { $0.startBy = newValue } } }
+  }
 
-  /// The number of grants so far, which is also the number of the last attempt.
-  var attempt: UInt16 = 0
   /// The number of attempts that count toward the retry limit.
-  var used: UInt16 = 0
+  var used: UInt16 {
+    get { attempts.box?.value.used ?? 0 }
+    set { if newValue != used { attempts.edit { $0.used = newValue } } }
+  }
   /// The number of consecutive LOST and MEMORY outcomes.
-  var lost: UInt8 = 0
-  /// Whether the execution may be crashing its workers (see `SuspectTable`). Stored in
-  /// the highest bit of `lost`.
-  var isSuspect = false
+  var lost: UInt8 {
+    get { attempts.box?.value.lost ?? 0 }
+    set { if newValue != lost { attempts.edit { $0.lost = newValue } } }
+  }
   /// The number of times that the handler asked to be called again later.
-  var snoozes: UInt16 = 0
+  var snoozes: UInt16 {
+    get { attempts.box?.value.snoozes ?? 0 }
+    set { if newValue != snoozes { attempts.edit { $0.snoozes = newValue } } }
+  }
 
   /// The fields of the current lease. The token and the session are `none` while the execution is
   /// waiting.
-  var token = RecordID.none
-  var session = RecordID.none
-  var granted = Instant.epoch
-  var deadline = Instant.epoch
+  var token: RecordID {
+    get { attempts.box?.value.token ?? .none }
+    set { if newValue != token { attempts.edit { $0.token = newValue } } }
+  }
+  var session: RecordID {
+    get { attempts.box?.value.session ?? .none }
+    set { if newValue != session { attempts.edit { $0.session = newValue } } }
+  }
+  var granted: Instant {
+    get { attempts.box?.value.granted ?? .epoch }
+    set { if newValue != granted { attempts.edit { $0.granted = newValue } } }
+  }
+  var deadline: Instant {
+    get { attempts.box?.value.deadline ?? .epoch }
+    set { if newValue != deadline { attempts.edit { $0.deadline = newValue } } }
+  }
   /// The reason why the worker was asked to end the attempt. The state stays RUNNING, and is shown
   /// as CANCELLING.
-  var cancelling: CancelReason?
+  var cancelling: CancelReason? {
+    get { attempts.box?.value.cancelling }
+    set { if newValue != cancelling { attempts.edit { $0.cancelling = newValue } } }
+  }
   /// The reason in a client's request to cancel the execution. If the request arrives after the
   /// timeout, the note is set even if it is empty.
   var cancelNote: String? {
@@ -64,7 +95,10 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue != nil) { $0.cancelNote = newValue } }
   }
   /// The number of log bytes that the attempt has sent so far.
-  var logged: UInt64 = 0
+  var logged: UInt64 {
+    get { attempts.box?.value.logged ?? 0 }
+    set { if newValue != logged { attempts.edit { $0.logged = newValue } } }
+  }
   /// The number of log bytes that were dropped.
   var logDropped: UInt64 {
     get { rare?.value.logDropped ?? 0 }
@@ -81,7 +115,10 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue) { $0.wasDropped = newValue } }
   }
   /// A percentage from 0 to 100.
-  var progress: UInt8 = 0
+  var progress: UInt8 {
+    get { attempts.box?.value.progress ?? 0 }
+    set { if newValue != progress { attempts.edit { $0.progress = newValue } } }
+  }
   var progressMessage: String {
     get { rare?.value.progressMessage ?? "" }
     set { change(isSet: !newValue.isEmpty) { $0.progressMessage = newValue } }
@@ -104,12 +141,24 @@ struct LiveExecution: Sendable, Hashable {
   }
 
   /// The hash of the job and the deduplication key, or zero if there is no key.
-  var dedup = Hash128.zero
-  var schedule = RecordID.none
+  var dedup: Hash128 {
+    get { extras.box?.value.dedup ?? .zero }
+    set { if newValue != dedup { extras.edit { $0.dedup = newValue } } }
+  }
+  var schedule: RecordID {
+    get { extras.box?.value.schedule ?? .none }
+    set { if newValue != schedule { extras.edit { $0.schedule = newValue } } }
+  }
   /// The event or execution that caused this execution.
-  var cause = RecordID.none
+  var cause: RecordID {
+    get { extras.box?.value.cause ?? .none }
+    set { if newValue != cause { extras.edit { $0.cause = newValue } } }
+  }
   /// The first record of the chain of causes, which is the execution itself if nothing caused it.
-  var root = RecordID.none
+  var root: RecordID {
+    get { extras.box?.value.root ?? id }
+    set { if newValue != root { extras.edit { $0.root = newValue } } }
+  }
   /// The listeners in the chain of causes, oldest first.
   var chain: [RecordID] {
     get { rare?.value.chain ?? [] }
@@ -120,18 +169,72 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
   }
   /// The hashes of the labels that `ExecutionIndex` has keys for.
-  var labelHashes: [UInt64] = []
+  var labelHashes: [UInt64] {
+    get { extras.box?.value.labelHashes ?? [] }
+    set {
+      if !(newValue.isEmpty && labelHashes.isEmpty) { extras.edit { $0.labelHashes = newValue } }
+    }
+  }
   /// Nil if the execution was created before the ledger was opened.
-  var footprint: Footprint?
+  var footprint: Footprint? {
+    get {
+      if payloadBytes == .max { return nil }
+      return Footprint(
+        logBytes: attempts.box?.value.logBytes ?? 0, payloadBytes: payloadBytes,
+        logChunks: attempts.box?.value.logChunks ?? 0)
+    }
+    set {
+      let (old, new) = (footprint ?? Footprint(), newValue ?? Footprint(payloadBytes: .max))
+      payloadBytes = new.payloadBytes
+      if (old.logBytes, old.logChunks) == (new.logBytes, new.logChunks) { return }
+      attempts.edit { ($0.logBytes, $0.logChunks) = (new.logBytes, new.logChunks) }
+    }
+  }
   /// The execution's own placement, which applies in addition to its job's.
-  var placement: PlacementRule?
+  var placement: PlacementRule? {
+    get { extras.box?.value.placement }
+    set { if newValue !== placement { extras.edit { $0.placement = newValue } } }
+  }
   /// Whether the execution keeps its job version and placement, whatever happens to its job.
   var isFixed: Bool { placement?.fixed != nil }
-  var options = ExecutionOptions()
-  private var rare: Boxed<RareFields>?
+  var options: ExecutionOptions {
+    get { extras.box?.value.options ?? ExecutionOptions() }
+    set { if !(newValue.isEmpty && options.isEmpty) { extras.edit { $0.options = newValue } } }
+  }
+  private var attempts = Sparse<AttemptFields>()
+  private var extras = Sparse<ExtraFields>()
+  private var rare: Boxed<RareFields>? { extras.box?.value.rare }
 
-  /// These fields are boxed, because millions of waiting executions do not use them, and every copy
-  /// would otherwise have to update their reference counts.
+  /// The fields that are unused until the first grant.
+  private struct AttemptFields: SparseFields {
+    var token = RecordID.none
+    var session = RecordID.none
+    var granted = Instant.epoch
+    var deadline = Instant.epoch
+    var logged: UInt64 = 0
+    var logBytes: UInt64 = 0
+    var used: UInt16 = 0
+    var snoozes: UInt16 = 0
+    var lost: UInt8 = 0
+    var progress: UInt8 = 0
+    var cancelling: CancelReason?
+    var logChunks: UInt8 = 0
+  }
+
+  /// The fields that a plain request leaves unset.
+  private struct ExtraFields: SparseFields {
+    var startBy = Instant.epoch
+    var dedup = Hash128.zero
+    var schedule = RecordID.none
+    var cause = RecordID.none
+    var labelHashes: [UInt64] = []
+    var placement: PlacementRule?
+    var options = ExecutionOptions()
+    var rare: Boxed<RareFields>?
+    var root: RecordID?
+  }
+
+  /// These fields are large, and even most executions with `ExtraFields` do not use them.
   private struct RareFields: Sendable, Hashable {
     var cancelNote: String?
     var logDropped: UInt64 = 0
@@ -150,7 +253,7 @@ struct LiveExecution: Sendable, Hashable {
     if !isSet, case .none = rare { return }
     var fields = rare?.value ?? RareFields()
     body(&fields)
-    rare = fields == RareFields() ? nil : Boxed(fields)
+    extras.edit { $0.rare = fields == RareFields() ? nil : Boxed(fields) }
   }
 
   /// Begins an attempt under the lease `token`.
@@ -159,13 +262,11 @@ struct LiveExecution: Sendable, Hashable {
   ) {
     phase = .running
     isReady = false
-    self.token = token
-    self.session = session
-    granted = time
-    deadline = time + timeout
-    logged = 0
+    attempts.edit {
+      ($0.token, $0.session, $0.granted, $0.deadline) = (token, session, time, time + timeout)
+      ($0.logged, $0.progress) = (0, 0)
+    }
     logDropped = 0
-    progress = 0
     progressMessage = ""
   }
 
