@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/mount.h>
 #include <sys/prctl.h>
@@ -97,8 +98,7 @@ int32_t carillon_pipe(int32_t ends[2]) {
 }
 
 int32_t carillon_set_nonblocking(int32_t descriptor) {
-  int flags = fcntl(descriptor, F_GETFL);
-  return flags < 0 ? -1 : fcntl(descriptor, F_SETFL, flags | O_NONBLOCK);
+  return ioctl(descriptor, FIONBIO, &(int){1});
 }
 
 bool carillon_exchange(uint64_t *slot, uint64_t expected, uint64_t desired) {
@@ -129,9 +129,11 @@ int32_t carillon_unmount(const char *path) {
 }
 
 int32_t carillon_open_directory(int32_t parent, const char *name) {
-  int found = openat(parent, name, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-  if (found < 0) return -1;
   struct stat status;
+  int found = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  if (found >= 0 && fstat(found, &status) == 0 && (status.st_mode & S_IRWXU) == S_IRWXU) return found;
+  if (found < 0) found = openat(parent, name, O_PATH | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+  if (found < 0) return -1;
   if (fstat(found, &status) == 0 && (status.st_mode & S_IRWXU) != S_IRWXU) {
     // `fchmod` rejects an O_PATH descriptor, and `chmod` on the name could follow a symbolic link.
     char path[32];

@@ -194,8 +194,9 @@ enum Kernel {
   static func isExecutable(_ path: String) -> Bool { unsafe access(path, X_OK) == 0 }
 
   static var hostName: String {
-    String(decoding: contents("/proc/sys/kernel/hostname") ?? [], as: UTF8.self)
-      .split(separator: "\n").first.map(String.init) ?? ""
+    var name = [CChar](repeating: 0, count: 256)
+    _ = unsafe gethostname(&name, 255)
+    return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
   }
 
   static func isWritable(_ path: String) -> Bool { unsafe access(path, W_OK) == 0 }

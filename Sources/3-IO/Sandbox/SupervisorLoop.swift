@@ -25,6 +25,8 @@ struct SupervisorLoop {
   let permits: StartPermits?
   private let signals: Int32
   private let timer: Int32
+  /// The time for which the timer is set, or nil once it has fired.
+  private var timerTime: Monotonic?
   var groups: ControlGroups
   var background: BackgroundProcesses
   var attempts: [RunningAttempt] = []
@@ -74,7 +76,7 @@ struct SupervisorLoop {
       let now = Kernel.now()
       for entry in set where entry.revents != 0 {
         if entry.fd == commands { readCommands() }
-        if entry.fd == timer { drain(entry.fd) }
+        if entry.fd == timer { timerTime = nil }
         if entry.fd == signals, Kernel.readSignals(signals) {
           for index in attempts.indices
           where attempts[index].end == nil || attempts[index].endedAsAsked {
@@ -83,7 +85,7 @@ struct SupervisorLoop {
         }
       }
       let ready = Set(set.lazy.filter { $0.revents != 0 }.map(\.fd))
-      reap()
+      if ready.contains(signals) { reap() }
       readStarts(ready)
       readMeasurements()
       readEnds(ready)
@@ -109,36 +111,42 @@ struct SupervisorLoop {
     if !closing { watch(commands, POLLIN) }
     watch(signals, POLLIN)
     watch(timer, POLLIN)
-    for attempt in attempts where attempt.end == nil {
-      watch(attempt.starting?.descriptor ?? attempt.keeperReport, POLLIN)
-    }
-    for attempt in attempts where attempt.starting == nil {
-      if let reuse = attempt.reuse, reuse.stage != .idle { watch(reuse.channel.replies, POLLIN) }
-    }
-    for measurement in attempts.flatMap(\.measurements) { watch(measurement.answer, POLLIN) }
     if sent < outgoing.count { watch(reports, POLLOUT) }
-    if hasRoom {
-      for attempt in attempts where attempt.starting == nil {
-        for channel in attempt.channels
-        where channel.descriptor >= 0 && attempt.readLimit(for: channel) > 0 {
-          watch(channel.descriptor, POLLIN)
-        }
+    var next = Monotonic.distantFuture
+    let now = Kernel.now()
+    // The attempts are large, so they are read in place.
+    for index in attempts.indices {
+      next = min(next, attempts[index].wakeUp(lease: lease))
+      if let child = attempts[index].measurement { watch(child.answer, POLLIN) }
+      if let child = attempts[index].space?.child { watch(child.answer, POLLIN) }
+      if let progress = attempts[index].starting?.descriptor {
+        // A normal start needs attention only when its pipe closes, which `poll` always reports.
+        let isNormal =
+          attempts[index].phase == .running
+          && now < attempts[index].began + RunningAttempt.samplingInterval
+        if attempts[index].end == nil { watch(progress, isNormal ? 0 : POLLIN) }
+        continue
+      }
+      if attempts[index].end == nil { watch(attempts[index].keeperReport, POLLIN) }
+      if let reuse = attempts[index].reuse, reuse.stage != .idle {
+        watch(reuse.channel.replies, POLLIN)
+      }
+      for channel in attempts[index].channels
+      where hasRoom && channel.descriptor >= 0 && attempts[index].readLimit(for: channel) > 0 {
+        watch(channel.descriptor, POLLIN)
       }
     }
-    let next = attempts.map { $0.wakeUp(lease: lease) }.min()
-    Kernel.setTimer(timer, next ?? .distantFuture)
+    // A turn that comes too early is harmless, and rarer than a change of `next`. Setting the timer
+    // also clears its expiry.
+    if timerTime.map({ next < $0 }) ?? true {
+      Kernel.setTimer(timer, next)
+      timerTime = next
+    }
     Kernel.poll(&set, milliseconds: -1)
     return set
   }
 
   private var hasRoom: Bool { outgoing.count - sent < SupervisorLoop.fullOutgoing }
-
-  private func drain(_ descriptor: Int32) {
-    var bytes: Bytes = []
-    while case .bytes = Kernel.read(descriptor, limit: 1_024, into: &bytes) {
-      bytes.removeAll(keepingCapacity: true)
-    }
-  }
 
   // MARK: The worker
 
@@ -175,7 +183,7 @@ struct SupervisorLoop {
   }
 
   func attemptIndex(of attempt: UInt64) -> Int? {
-    attempts.firstIndex { $0.start.attempt == attempt }
+    attempts.indices.first { attempts[$0].start.attempt == attempt }
   }
 
   mutating func report(_ report: SupervisorReport) { outgoing += report.encoded }
@@ -237,6 +245,7 @@ struct SupervisorLoop {
 
   private mutating func enforceDeadlines(_ now: Monotonic) {
     for index in attempts.indices {
+      if attempts[index].phase == .running, now < attempts[index].wakeUp(lease: lease) { continue }
       let attempt = attempts[index]
       switch attempt.phase {
       case .running, .stopping:

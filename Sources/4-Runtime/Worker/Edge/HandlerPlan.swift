@@ -85,6 +85,7 @@ struct HandlerPlan: Sendable {
   func prepare(
     _ program: HandlerProgram, compiled: String? = nil, in scratch: String
   ) throws -> (start: HandlerStart, warning: String?) {
+    let launch = launch
     let (parameters, payload) = try lease.resolveParameters()
     var start = HandlerStart(
       attempt: grant.token, arguments: try arguments(of: program, compiled, in: scratch),
@@ -104,7 +105,9 @@ struct HandlerPlan: Sendable {
       start.readable.append(handlers)
     }
     try writeInput(payload: payload, for: start.user, in: scratch)
-    if !hasProcess { try HostFiles.makeDirectories(start.directory) }
+    // A plain command starts in another directory and uses the host's /tmp, so it never sees this one.
+    let usesWork = !isCommand || launch.workspace || launcherCall != nil || start.limits.scratch != .zero
+    if usesWork, !hasProcess { try HostFiles.makeDirectories(start.directory) }
 
     var host = defaultVariables(of: start, in: scratch)
     for one in options.environment { host[one.key] = one.value }
