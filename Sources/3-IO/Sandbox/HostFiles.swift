@@ -121,6 +121,8 @@ public enum HostFiles {
   public static var isRoot: Bool { Kernel.isRoot }
   public static var hostName: String { Kernel.hostName }
 
+  public static func kill(child pid: Int32) { Kernel.kill(pid, SIGKILL) }
+
   /// Reaps a child process if it has ended, without waiting. Returns whether there is nothing left
   /// to reap.
   public static func reap(child pid: Int32) -> Bool { Kernel.reap(pid) }

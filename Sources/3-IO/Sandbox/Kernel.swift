@@ -196,7 +196,8 @@ enum Kernel {
   static var hostName: String {
     var name = [CChar](repeating: 0, count: 256)
     _ = unsafe gethostname(&name, 255)
-    return String(decoding: name.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
+    return String(
+      decoding: name.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)
   }
 
   static func isWritable(_ path: String) -> Bool { unsafe access(path, W_OK) == 0 }

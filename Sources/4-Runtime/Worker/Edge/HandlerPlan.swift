@@ -106,7 +106,8 @@ struct HandlerPlan: Sendable {
     }
     try writeInput(payload: payload, for: start.user, in: scratch)
     // A plain command starts in another directory and uses the host's /tmp, so it never sees this one.
-    let usesWork = !isCommand || launch.workspace || launcherCall != nil || start.limits.scratch != .zero
+    let usesWork =
+      !isCommand || launch.workspace || launcherCall != nil || start.limits.scratch != .zero
     if usesWork, !hasProcess { try HostFiles.makeDirectories(start.directory) }
 
     var host = defaultVariables(of: start, in: scratch)

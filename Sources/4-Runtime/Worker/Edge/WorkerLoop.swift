@@ -78,7 +78,7 @@ public final class WorkerLoop {
     server = ServerLink(channel, hasSpans: options.tracer != nil)
     traces = AttemptTraces(options.tracer, logger)
     trials = Trials(watch: StartWatch(options.startLimits))
-    supervisor = try SupervisorLink(eventLoop: eventLoop)
+    supervisor = try SupervisorLink(eventLoop: eventLoop, logger: logger)
     bundles = try BundleStore(root: options.directory + "/bundles", unpacker: unpacker)
     cache = BundleCache(
       store: bundles, limits: options.bundleLimits, server: server, pool: pool,

@@ -1,4 +1,5 @@
 public import Messages
+import NIOCore
 import Sandbox
 public import Telemetry
 public import Units
@@ -39,6 +40,9 @@ public struct WorkerOptions: Sendable {
   public var tracer: Tracer?
   var bundleLimits = BundleLedger.Limits()
   var startLimits = StartWatch.Limits()
+  var cores = System.coreCount
+  /// A supervisor does about a third of the work for an empty command, so it keeps two cores busy.
+  var supervisorCount: Int { max(1, min(cores / 2, capacity / 4, 8)) }
 
   public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 

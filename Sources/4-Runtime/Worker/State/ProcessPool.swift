@@ -275,7 +275,7 @@ extension ProcessPool.Key {
 }
 
 extension SupervisorReport {
-  fileprivate var attempt: UInt64? {
+  var attempt: UInt64? {
     switch self {
     case .ready: nil
     case .ended(let exit): exit.attempt

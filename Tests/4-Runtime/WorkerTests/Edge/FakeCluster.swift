@@ -42,6 +42,7 @@ final class FakeCluster: Sendable {
     var problems: [String] = []
     var problem: String { problems.last ?? "" }
     var startLimits = StartWatch.Limits()
+    var supervisors = 1
     var leases: [Lease] = []
     var credit: UInt32 = 0
     var grants: UInt64 = 0
@@ -168,6 +169,7 @@ final class FakeCluster: Sendable {
     in folder: String = "", bundleLimits: BundleLedger.Limits = BundleLedger.Limits(),
     ttl: TimeSpan = .seconds(60),
     startLimits: StartWatch.Limits = .init(trial: .hours(1), stall: .hours(1)),
+    supervisors: Int = 1,
     prepare: (String) throws -> Void = { _ in }, _ body: (FakeCluster) async throws -> Void
   ) async throws {
     let temporary = try TemporaryDirectory()
@@ -188,7 +190,7 @@ final class FakeCluster: Sendable {
     try prepare(directory)
     let cluster = FakeCluster(loop: group.next(), directory: directory)
     try await cluster.open(
-      handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits, startLimits, ttl)
+      handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits, startLimits, ttl, supervisors)
     do {
       try await body(cluster)
     } catch {
@@ -200,11 +202,11 @@ final class FakeCluster: Sendable {
 
   private func open(
     _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits,
-    _ startLimits: StartWatch.Limits, _ ttl: TimeSpan
+    _ startLimits: StartWatch.Limits, _ ttl: TimeSpan, _ supervisors: Int
   ) async throws {
     let address = try await loop.flatSubmit {
       let state = State()
-      state.ttl = ttl
+      (state.ttl, state.supervisors) = (ttl, supervisors)
       state.startLimits = startLimits
       var router = Router()
       router.stream("/carillon.v1.WorkerService/Work") { [weak state] in state?.serve($0) }
@@ -256,6 +258,7 @@ final class FakeCluster: Sendable {
       options.hidden = state.hidden
       options.bundleLimits = state.bundleLimits
       options.startLimits = state.startLimits
+      (options.cores, options.capacity) = (2 * state.supervisors, 4 * state.supervisors)
       options.supervisor = Products.sandboxHost
       let channel = ClusterChannel(
         turn: Turn(eventLoop: loop), addresses: [address], options: ClientOptions(), seed: 1)
