@@ -50,6 +50,27 @@ import Units
     }
   }
 
+  /// Each word is a day, and each digit is the duration of a run in units of five seconds.
+  @Test(
+    arguments: [
+      ("222555", 10), ("2 2 2 5 5", nil), ("2 2 2 3 3 3", nil), ("111222", nil), ("2225552", nil),
+      ("2 9 2 2 5 5 5", 10), ("2 2 2 555555 555555", 10), ("2 2 2 3 3 3 3 3 3 3 3 3 4 4 4", 10),
+      ("11119 11119 11119 111111111999", nil), ("11119 11119 11119 9 999999999999", 13),
+      ("2 2 2" + String(repeating: " 5", count: 31), nil),
+    ] as [(String, Int64?)])
+  func jobThatHasBecomeMuchSlowerHasAFormerDuration(days: String, former: Int64?) throws {
+    var node = SingleNode()
+    node.worker(on: "h")
+    for name in ["idle", "report"] { _ = node.job(name) { $0.retry = RetryPolicy(retries: 0) } }
+    for day in days.split(separator: " ") {
+      _ = node.tick(after: .hours(24))
+      for digit in day.utf8 { try run(&node, "report", for: Int64(digit - 48) * 5) }
+    }
+    let found = summarize(node, .init(compareDurations: true))?.jobs.map(\.formerDuration)
+    #expect(found == [nil, former.map(TimeSpan.seconds)])
+    #expect(summarize(node, .init())?.jobs.compactMap(\.formerDuration) == [])
+  }
+
   @Test func failureCountsFromItsFirstRun() throws {
     var node = try estate()
     try node.continueReloaded()

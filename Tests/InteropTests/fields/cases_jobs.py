@@ -532,8 +532,11 @@ method(
 )
 
 SUMMARIES = "StateMachineTests/JobSummaryTests.swift:"
-for name, paths, test in [
-    ("SummarizeJobs", "page_size skip filter order_by module words only", "requestSelectsAndSorts"),
-    ("ListJobDays", "job module", "daysAreARingThatGoesWithItsJob"),
-]:
-    method(name, lambda w: {}, dict.fromkeys(paths.split(), Tested(SUMMARIES + test)), reads=True)
+SELECTING = "page_size skip filter order_by module words only"
+for name, tests in {
+    "SummarizeJobs": dict.fromkeys(SELECTING.split(), "requestSelectsAndSorts")
+    | {"compare_durations": "jobThatHasBecomeMuchSlowerHasAFormerDuration"},
+    "ListJobDays": dict.fromkeys(["job", "module"], "daysAreARingThatGoesWithItsJob"),
+}.items():
+    cases = {path: Tested(SUMMARIES + test) for path, test in tests.items()}
+    method(name, lambda w: {}, cases, reads=True)

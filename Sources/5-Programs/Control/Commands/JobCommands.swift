@@ -71,8 +71,9 @@ struct JobList: WatchableCommand {
       return jobs.reportTruncation("-n")
     }
     let schedules = isTable ? try await schedules(of: jobs.items, on: cluster) : []
+    let former = await cluster.formerDurations(of: jobs.items, filter: filter)
     Printer(format: cluster.output).list(jobs.items, names: \.name) {
-      JobText.table($0, schedules: schedules, wide: $1, now: TimeText.now())
+      JobText.table($0, schedules: schedules, former: former, wide: $1, now: TimeText.now())
     }
     if isTable, jobs.items.contains(where: { $0.nextRunTime != nil }),
       let local = try? ImportHost.zone(),
@@ -88,6 +89,20 @@ struct JobList: WatchableCommand {
   private func schedules(of jobs: [Job], on cluster: Cluster) async throws -> [Schedule] {
     guard !jobs.isEmpty else { return [] }
     return try await cluster.allSchedules(limit: 5_000)
+  }
+}
+
+extension Cluster {
+  /// Returns what the jobs that have become much slower used to take, by name. A failure is ignored,
+  /// because older clusters cannot compare durations.
+  fileprivate func formerDurations(of jobs: [Job], filter: String) async -> [String: TimeSpan] {
+    guard output == .table || output == .wide, jobs.contains(where: { $0.usualDuration != nil })
+    else { return [:] }
+    let list: SummarizeJobsResponse? = try? await read(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(
+        pageSize: 1_000, filter: filter, orderBy: "usual_duration desc", compareDurations: true))
+    return (list?.jobs ?? []).reduce(into: [:]) { $0[$1.name] = $1.formerDuration }
   }
 }
 
@@ -110,12 +125,18 @@ struct JobGet: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
-    Printer(format: cluster.output).object(job, name: job.name) { JobText.lines(job) }
+    let former = await cluster.formerDurations(of: [job], filter: "name = \"\(job.name)\"")
+    Printer(format: cluster.output).object(job, name: job.name) {
+      JobText.lines(job, former: former)
+    }
   }
 }
 
 enum JobText {
-  static func table(_ jobs: [Job], schedules: [Schedule] = [], wide: Bool, now: Instant) -> Table {
+  static func table(
+    _ jobs: [Job], schedules: [Schedule] = [], former: [String: TimeSpan] = [:], wide: Bool,
+    now: Instant
+  ) -> Table {
     let byJob = Dictionary(grouping: schedules, by: \.job)
     func timing(_ job: Job) -> String {
       let own = byJob[job.name] ?? []
@@ -144,7 +165,7 @@ enum JobText {
       if wide { cells += [job.queue, job.id] }
       cells.append(HealthText.state(job.health))
       cells += [moment(job.lastSuccess?.endTime), moment(job.lastFailure?.endTime)]
-      cells.append(job.usualDuration.map(TimeText.duration) ?? "–")
+      cells.append(usually(job, former) ?? "–")
       if hasNotes { cells.append(whyDisabled(job)) }
       table.add(cells)
     }
@@ -178,6 +199,11 @@ enum JobText {
     return "$ " + Table.cut(start, to: wide ? 200 : 40)
   }
 
+  private static func usually(_ job: Job, _ former: [String: TimeSpan]) -> String? {
+    let note = former[job.name].map { " (slower, was \(TimeText.duration($0)))" } ?? ""
+    return job.usualDuration.map { TimeText.duration($0) + note }
+  }
+
   private static func whyDisabled(_ job: Job) -> String {
     [job.disabled.map(who) ?? "", job.isModuleDisabled ? "with module \(job.module)" : ""]
       .filter { !$0.isEmpty }.joined(separator: "; ")
@@ -195,7 +221,7 @@ enum JobText {
     "indexed_labels", "command", "input", "environment", "steps", "import_record",
   ]
 
-  static func lines(_ job: Job) -> [String] {
+  static func lines(_ job: Job, former: [String: TimeSpan] = [:]) -> [String] {
     var lines = ["\(job.name)   version \(job.version)   id \(job.id)"]
     func add(_ key: String, _ value: String) {
       guard !value.isEmpty else { return }
@@ -245,7 +271,7 @@ enum JobText {
       add(
         key, "\(TimeText.moment(ended.endTime ?? .epoch, now: now))  execution \(ended.execution)")
     }
-    add("usually", job.usualDuration.map(TimeText.duration) ?? "")
+    add("usually", usually(job, former) ?? "")
     add(
       "schema",
       job.payloadSchema.isEmpty || job.parameters?.isWholeSchema == true

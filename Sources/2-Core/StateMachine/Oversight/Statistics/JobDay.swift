@@ -68,6 +68,12 @@ struct JobDay: Sendable, Hashable {
     longest = record.duration()
   }
 
+  static func scan(job: RecordID) -> StoreRead {
+    .scan(
+      Keys.starting(with: Keys.key(.jobDay, job)), reversed: false, limit: Int(kept), bytes: 1 << 20
+    )
+  }
+
   var message: ListJobDaysResponse.Day {
     var day = ListJobDaysResponse.Day(
       startTime: Instant(seconds: Int64(clamping: number) * 86_400), completed: completed,
@@ -98,12 +104,7 @@ extension StateMachine {
       summed.count < slots.count ? ListNote(stoppedEarly: true, scanned: UInt64(summed.count)) : nil
     guard !summed.isEmpty else { return .answer(ListJobDaysResponse().encoded()) }
     let lastDays = summed.map { jobs[job: $0].counts.statistics.history.lastDay }
-    let reads: [StoreRead] = summed.map {
-      .scan(
-        Keys.starting(with: Keys.key(.jobDay, jobs[job: $0].id)), reversed: false,
-        limit: Int(JobDay.kept),
-        bytes: 1 << 20)
-    }
+    let reads = summed.map { JobDay.scan(job: jobs[job: $0].id) }
     let oldest = max(JobDay.number(of: time), JobDay.kept) - JobDay.kept + 1
     return .read(
       reads,

@@ -28,14 +28,24 @@ extension StateMachine {
       default: left.name < right.name
       }
     }
-    let shown = sorted.dropFirst(Int(request.skip)).prefix(page.size).map {
-      summary($0.job, visibility)
+    let shown = sorted.dropFirst(Int(request.skip)).prefix(page.size).map(\.job)
+    let response = SummarizeJobsResponse(
+      jobs: shown.map { summary($0, visibility) }, total: UInt64(sorted.count),
+      counts: counts(of: all), note: note)
+    let compared = shown.indices.filter {
+      request.compareDurations && response.jobs[$0].usualDuration ?? .zero >= Slowdown.minIncrease
     }
-    return .answer(
-      SummarizeJobsResponse(
-        jobs: shown, total: UInt64(sorted.count), counts: counts(of: all), note: note
-      )
-      .encoded())
+    guard !compared.isEmpty else { return .answer(response.encoded()) }
+    let statistics = shown.map { jobs[job: $0.slot].counts.statistics }
+    return .read(
+      compared.map { JobDay.scan(job: jobs[job: shown[$0].slot].id) },
+      QueryRun { found in
+        var whole = response
+        for (row, days) in zip(compared, found) {
+          whole.jobs[row].formerDuration = Slowdown.formerDuration(of: statistics[row], days: days)
+        }
+        return .answer(whole.encoded())
+      })
   }
 
   /// Whether the job appears in lists. An empty `module` matches every module.
