@@ -3,7 +3,7 @@
 One node has 500 jobs in ten modules, from minutely to monthly, and 30 days of history. 40 jobs are
 failing, 6 have succeeded since, 3 wait for a host and 7 are disabled. DIR/estate.json names them,
 and has the tokens of an admin, an operator of `billing` and a viewer. A later start with the same
-DIR serves that estate again.
+DIR serves that estate again. The flow `rebuild-warehouse` has ten runs, and has become much slower.
 
 The history is thinned: jobs that run hourly or more often have their last twelve runs, and only
 failed and recent runs have logs. Schedules fired the runs of the last day, or of the last two

@@ -3,13 +3,14 @@
 import hashlib
 import json
 from collections import Counter, defaultdict
+from itertools import pairwise
 
 from rest_api import tar
 
 from .catalog import MODULES, Module
 from .node import EstateError, Node
-from .plan import DAY, DAYS, HOUR, At, Job, Plan
-from .worker import connect
+from .plan import DAY, DAYS, FLOW, HOUR, STAGES, At, Job, Plan
+from .worker import Run, connect
 
 
 class History:
@@ -37,13 +38,16 @@ class History:
                 starts[due].append(job)
         releases = sorted({self.now, *map(self.scheduled_since, plan.jobs.values())})
         stuck = {plan.end - 2 * HOUR * (n + 1) + 17.0: job for n, job in enumerate(plan.stuck)}
-        for time in sorted({*starts, *releases, *stuck}):
+        for time in sorted({*starts, *releases, *stuck, *plan.flow_times()}):
             self.advance(time)
             if time in releases:
                 for module in MODULES:
                     self.apply(module, f"{len(module.name) % 4 + 1}.{releases.index(time)}.0")
             if time in stuck:
                 node.post("/executions", job=stuck[time].name)
+            if time in plan.flow_times():
+                node.post("/executions", job=FLOW)
+                self.start([plan.jobs[FLOW]] * len(STAGES[0]))
             asked = [{"job": job.name} for job in starts[time] if time < self.scheduled_since(job)]
             if asked:
                 node.post("/executions:batch", requests=asked)
@@ -62,10 +66,20 @@ class History:
             run.worker.finish(run)
             if run.error and self.plan.jobs[run.lease["job"]] in self.plan.forgiven:
                 self.forgiven.append(run.lease["execution"])
+            if run.lease["job"] == FLOW:
+                self.continue_flow(run)
             if run.publishes:
                 self.start([job for job in self.plan.jobs.values() if job.listens == run.publishes])
         self.now = time
         self.node.set_clock(time)
+
+    def continue_flow(self, ended: Run) -> None:
+        if ended.error:
+            self.forgiven.append(ended.lease["parent"])
+        elif not any(run.lease["job"] == FLOW for run in ended.worker.runs):
+            for stage, following in pairwise(STAGES):
+                if ended.lease["step"] in stage:
+                    self.start([self.plan.jobs[FLOW]] * len(following))
 
     def start(self, jobs: list[Job]) -> None:
         for host, missing in Counter(job.module.host for job in jobs).items():

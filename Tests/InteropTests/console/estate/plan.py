@@ -15,6 +15,9 @@ DAYS = 30
 # Of a job that runs hourly or more often, the history has only so many runs.
 FREQUENT_RUNS = 12
 ABSENT_HOSTS = {"write-tape": "tape1", "scrub-pool": "nas2", "count-stock": "osaka1"}
+# The steps of a flow with their seconds. Each stage needs the one before it.
+FLOW = "rebuild-warehouse"
+STAGES = [{"load-orders": 48, "load-clicks": 75}, {"transform": 110}, {"test": 21}, {"publish": 9}]
 
 
 @dataclass(frozen=True)
@@ -78,6 +81,14 @@ class Job:
             entry |= {"command": self.command, "placement": {"required": f"host = {host}"}}
         else:
             entry["handler"] = f"jobs/{self.name}.sh"
+        if self.name == FLOW:
+            del entry["command"]
+            entry["description"] = "Rebuilds the warehouse from the orders and the clicks"
+            entry["steps"] = [
+                {"name": step, "command": f"warehouse {step}", "needs": list(before)}
+                for before, stage in zip([{}, *STAGES], STAGES, strict=False)
+                for step in stage
+            ]
         if self.listens:
             entry["event"] = self.listens
         if self.timing and scheduled:
@@ -153,9 +164,18 @@ class Plan:
             return times
         return [t for t in times if t > self.end - 4 * DAY or t in (times[-1], job.broken[0])]
 
-    def outcome(self, job: Job, start: float) -> tuple[float, str]:
+    def flow_times(self) -> list[int]:
+        return [self.end - days * DAY - 3 * HOUR + 7 for days in range(10)]
+
+    def outcome(self, job: Job, start: float, step: str = "") -> tuple[float, str]:
         """The seconds that a run takes, and its error. Some jobs get slower over the month."""
         random = Random(f"{job.name} {start}")
+        if seconds := next((stage[step] for stage in STAGES if step in stage), 0):
+            # One step has been slow for four days, and another one failed five days ago.
+            days = (self.end - start) // DAY
+            factor = 4 if step == "transform" and days < 4 else 1
+            error = "12 orders have no customer" if (step, days) == ("test", 5) else ""
+            return seconds * factor * random.uniform(0.88, 1.12), error
         if job.broken[0] <= start < job.broken[1]:
             return job.seconds * random.uniform(0.2, 0.7), job.error
         growth = 0.6 if job.publishes else Random(job.name).choice([0, 0, 0.2, 0.5, -0.4])

@@ -85,7 +85,7 @@ class Worker:
             self.last_grant = max(self.last_grant, int(lease["grant"]))
             run = Run(self, lease, now, now + 1)
             if job := self.plan.jobs.get(lease["job"]):
-                seconds, run.error = self.plan.outcome(job, now)
+                seconds, run.error = self.plan.outcome(job, now, lease.get("step", ""))
                 run.end, run.publishes = now + seconds, job.publishes
                 run.has_log = now >= self.plan.end - (DAY if isinstance(job.timing, At) else 300)
             self.runs.append(run)
