@@ -35,7 +35,8 @@ import Units
     #expect(shown.filter { $0.contains("hunter") } == [])
 
     var values = FormValues(fields: fields, input: Parameters(), isPosted: true)
-    values.input.set("parameters", (job.shownParameters + ["DAY=monday"]).joined(separator: "\n"))
+    let added = #"{"name":"DAY","type":"string","default":"monday"}"#
+    values.input.set("parameters", values["parameters"] + "\n" + added)
     let saved = try JobEditor.read(values.restoringPasswords(), into: job)
     #expect(
       saved.parameters?.all.map(\.text) == ["DB_PASSWORD=hunter1", "PIN=hunter2", "DAY=monday"])

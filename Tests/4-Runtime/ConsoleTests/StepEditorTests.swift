@@ -80,6 +80,37 @@ import Units
     #expect(try save(["steps[0].name": "find"], button: "down 0") == wanted)
   }
 
+  /// Each word is a step's name, a colon and the steps that it needs.
+  @Test(arguments: [
+    ("a:", "add 1", "a: :a"), (":", "add 1", "step-1: :step-1"), ("", "add 0", ":"),
+    ("step-2: :", "add 2", "step-2: step-3: :step-3"), ("a: b:", "down 0", "b: a:"),
+    ("a: b:a c:b d:c", "up 2", "a: c:a b:c d:b"),
+  ])
+  func orderOfTheCardsIsTheOrderOfAChain(before: String, button: String, after: String) {
+    var input = Parameters()
+    for (index, word) in before.split(separator: " ").enumerated() {
+      let halves = word.split(separator: ":", omittingEmptySubsequences: false)
+      input.set(StepCard.path(index, .name), String(halves[0]))
+      input.set(StepCard.path(index, .needs), String(halves[1]))
+    }
+    input.set(Form.previewName, button)
+    let cards = [StepCard](text: StepInput.gathering(input)["steps"])
+    #expect(cards.map { "\($0[.name]):\($0[.needs])" }.joined(separator: " ") == after)
+  }
+
+  @Test func gridShowsTheFailedHostOrElseTheSlowest() {
+    func node(_ state: Execution.State, _ seconds: Int64) -> FlowNode {
+      var execution = Execution(id: "0000000D80001", state: state)
+      (execution.startTime, execution.duration) = (.epoch, .seconds(seconds))
+      return FlowNode(execution: execution)
+    }
+    let runs = [
+      [node(.completed, 90), node(.failed, 30)], [node(.completed, 20), node(.completed, 150)],
+    ]
+    let row = String(decoding: StepGrid.row("a", runs, now: .epoch).bytes, as: UTF8.self)
+    #expect(row.replacing(/<[^>]*>/, with: "") == "aFailed 30 sCompleted 2 min 30 s")
+  }
+
   @Test func removedStepPassesOnItsNeeds() throws {
     #expect(try save(button: "remove 1").map(\.needs) == [[], ["list"]])
   }

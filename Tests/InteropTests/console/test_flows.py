@@ -4,6 +4,7 @@ import re
 
 from api_names import api_names_on
 from browser import PHONE, WIDE, ConsoleTest, expect, overflow, photograph, violations
+from estate_case import EstateTest
 
 
 class Flows(ConsoleTest):
@@ -99,7 +100,10 @@ class Flows(ConsoleTest):
         self.control("Move down", self.card(1)).click()
         expect(self.card(2).get_by_label("Step name")).to_have_value("find")
         self.press("Save")
-        moved = [stored[1] | {"forEach": "/results/find"}, stored[0] | {"name": "find"}]
+        moved = [
+            stored[1] | {"forEach": "/results/find", "needs": ["find"]},
+            stored[0] | {"name": "find"},
+        ]
         moved.append(stored[2] | {"undoes": ["find"]})
         self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], moved)
 
@@ -114,6 +118,39 @@ class Flows(ConsoleTest):
         tree = self.site.ctl("execution", "flow", self.last_name)
         self.assertRegex(tree, r"resize +FAILED_ALLOWED .* after find, may fail +b.png: ")
         self.assertRegex(tree, r"\n +a.png +COMPLETED")
+
+    def test_steps_follow_each_other_and_a_draft_survives(self):
+        self.open("/jobs/-/new-flow")
+        self.fill({"Name": "bounce"})
+        self.add_step(name="start", command="echo start")
+        self.fill_step(1, name="stop", command="echo stop", environment="DB_PASSWORD=s3cr3t9")
+        self.add_step(name="warm", command="echo warm")
+        order = self.main.locator(".step-order p")
+        expect(order).to_have_text(["After stop", "After start"])
+        self.fill_step(3, needs="stop")
+        expect(order).to_have_text(["After stop", "In parallel with start"])
+        stop, start, warm = (b.bounding_box() for b in self.main.locator("#step-graph rect").all())
+        self.assertTrue(stop["x"] < start["x"] == warm["x"] and start["y"] < warm["y"])
+        self.open("/workers")
+        self.assertNotIn("s3cr3t9", self.page.evaluate("() => JSON.stringify(sessionStorage)"))
+        self.page.go_back()
+        self.settle()
+        self.sees("draft was restored", "“Step variables” in Step 1")
+        self.look("step-draft")
+        self.press("Create")
+        steps = self.site.get("/jobs/bounce")["steps"]
+        self.assertEqual([step.get("needs") for step in steps], [None, ["stop"], ["stop"]])
+        self.assertEqual(self.page.evaluate("() => sessionStorage.length"), 0)
+
+        self.press("Edit…")
+        self.fill_step(1, command="echo mine")
+        self.press("Back")
+        self.site.ctl("job", "update", "bounce", "--unset-step", "warm")
+        self.press("Edit…")
+        expect(self.main.locator(".step-card")).to_have_count(2)
+        expect(self.card(1).get_by_label("Step command")).to_have_value("echo mine")
+        self.press("Discard draft")
+        expect(self.card(1).get_by_label("Step command")).to_have_value("echo stop")
 
     def test_a_hundred_steps_are_edited_without_javascript(self):
         steps = [{"name": f"s{n}", "command": "true", "needs": [f"s{n - 1}"]} for n in range(100)]
@@ -133,7 +170,8 @@ class Flows(ConsoleTest):
         saved = self.site.get("/jobs/long")["steps"]
         self.assertEqual(saved[2:], [steps[3] | {"needs": ["s1"]}, *steps[4:], saved[-1]])
         self.assertEqual(
-            (saved[0]["name"], saved[-1]), ("first", {"name": "last", "command": "date"})
+            (saved[0]["name"], saved[-1]),
+            ("first", {"name": "last", "command": "date", "needs": ["s99"]}),
         )
 
     def test_a_flow_that_runs_host_by_host(self):
@@ -175,6 +213,8 @@ class Flows(ConsoleTest):
         self.assertRegex(self.site.ctl("execution", "get", run), failed)
         self.press("web2/restart", within=self.main.locator(".callout"))
         self.sees("for host web2")
+        self.open("/jobs/roll")
+        self.sees("Failed", within=self.section("Steps by run").locator("[data-key=restart]"))
 
     def test_a_flow_from_its_form_to_the_hosts_where_it_failed(self):
         self.site.ctl("settings", "set", "session_ttl=5m")
@@ -194,7 +234,7 @@ class Flows(ConsoleTest):
         job = {"runs": "Another job"}
         self.add_step(name="keys", **job, job="rotate-keys", needs="check")
         self.fill_step(1, payload='{"password": "s3cr3t7"}')
-        self.add_step(name="backup-database", **job)
+        self.add_step(name="backup-database", **job, needs="")
         self.add_step(name="patch", **job, needs="keys, backup-database")
         self.add_step(name="check", **job, job="rotate-keys", needs="keys")
         self.control("patch", self.card(4)).click()
@@ -234,3 +274,20 @@ class Flows(ConsoleTest):
         self.look("requeue-plan")
         self.press("Run again")
         self.sees("hv1", "hv3", within=self.main.locator(".hosts p", has_text="Reused"))
+
+
+class History(EstateTest):
+    def test_a_slow_flow_leads_to_its_slow_step(self):
+        self.open("/jobs?filter=rebuild-warehouse")
+        self.sees("Slower", "up from 3 min", within=self.row("rebuild-warehouse"))
+        self.press("rebuild-warehouse")
+        self.sees("has become much slower")
+        slow, failed = (self.main.locator(f".by-run [data-key={s}]") for s in ("transform", "test"))
+        expect(slow.locator("td")).to_have_count(10)
+        expect(slow.locator("td", has_text=re.compile("[6-8] min"))).to_have_count(4)
+        self.assertEqual(violations(self.page), [])
+        photograph(self.page, "step-grid")
+        self.page.set_viewport_size(PHONE)
+        self.assertEqual(overflow(self.page), 0)
+        failed.get_by_role("link", name="Failed").click()
+        self.sees("12 orders have no customer")

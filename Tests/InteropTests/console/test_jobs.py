@@ -97,6 +97,15 @@ class Jobs(ConsoleTest):
         self.press("Save")
         self.assertEqual(self.site.get("/jobs/vault")["config"], config | {"n": 2})
 
+    def test_a_renamed_job_keeps_its_executions(self):
+        self.site.post("/jobs", name="old-name", command="true")
+        run = self.site.enqueue("old-name", "COMPLETED")
+        self.open("/jobs/old-name")
+        self.press("Rename…")
+        self.fill({"New name": "new-name"})
+        self.assertEqual(self.press_twice("Rename"), self.site.url + "/jobs/new-name")
+        self.sees(run[-7:])
+
     def test_run_with_json(self):
         self.open("/jobs/create-vm")
         self.press("Run…", "Edit the payload as JSON")

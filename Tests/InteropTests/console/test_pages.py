@@ -81,6 +81,7 @@ FORMS = [
     ("job-new", "/jobs/-/new", "clusterctl job create"),
     ("flow-new", "/jobs/-/new-flow", "Step name"),
     ("job-edit", "/jobs/create-vm/edit", "clusterctl job update create-vm"),
+    ("job-rename", "/jobs/report/rename", "clusterctl job rename"),
     ("job-copy", "/jobs/report/copy", "named schedule"),
     ("job-rollback", "/jobs/report/rollback", "clusterctl job rollback report --to"),
     ("job-run", "/jobs/create-vm/run", "Host name"),

@@ -1,18 +1,54 @@
 """Defining parameters in the job's form, and giving and reviewing their values."""
 
-from browser import ConsoleTest, overflow, photograph, violations
+from browser import ConsoleTest, expect, overflow, photograph, violations
 
 
 class ParameterForms(ConsoleTest):
+    def add_parameter(self, name, default="", kind="Text"):
+        count = self.main.locator(".parameter").count()
+        self.control("Add parameter").click()
+        row = self.main.locator(".parameter").nth(count)
+        row.get_by_label("Parameter name").fill(name)
+        row.get_by_label("Type").select_option(label=kind)
+        row.get_by_label("Default value").fill(default)
+
+    def test_schedules_and_repeated_runs_have_the_same_fields(self):
+        flags = ["--command", "true", "--param", "text", "--param", "mode=*dry|live"]
+        self.site.ctl("job", "create", "announce", *flags)
+        self.open("/schedules/-/new")
+        self.field("Job").select_option("announce")
+        self.fill({"Name": "nightly", "text": "one\ntwo"})
+        self.assertEqual(violations(self.page), [])
+        self.press("Create")
+        path = "/schedules/announce/nightly"
+        self.assertEqual(self.site.get(path)["payload"], {"text": "one\ntwo"})
+        self.open(f"{path}/trigger")
+        self.field("mode").select_option(label="live")
+        self.press("Run now")
+        self.site.wait(self.last_name, "COMPLETED")
+        self.open(f"/executions/{self.last_name}/requeue")
+        expect(self.field("text")).to_have_value("one\ntwo")
+        self.fill({"text": "three"})
+        with self.page.expect_navigation():
+            self.field("text").press("Enter")
+        again = self.site.get(f"/executions/{self.last_name}")
+        self.assertEqual(again["parameters"], {"text": "three", "mode": "live"})
+
     def test_parameters_are_defined_entered_and_shown(self):
         flags = ["--command", "true", "--approval", "operator", "--param", "old"]
         self.site.ctl("job", "create", "bounce", *flags)
         self.open("/jobs/bounce/edit")
         self.tolerate(400)
-        self.fill({"Parameters": "PATH"})
+        self.fill({"Parameter name": "PATH"})
         self.press("Save")
         self.sees("is reserved")
-        self.fill({"Parameters": "service=web|db\nwait:integer=30\nnote=\nsuffix=x"})
+        self.fill({"Parameter name": "service", "Choices, one per line": "web\ndb"})
+        for row in ("wait", "30", "Whole number"), ("spare",), ("note",), ("suffix", "x"):
+            self.add_parameter(*row)
+        self.control("Remove").nth(2).click()
+        expect(self.main.locator(".parameter")).to_have_count(4)
+        self.sees("wait:integer=30", "--unset-param old")
+        self.assertEqual(violations(self.page), [])
         photograph(self.page, "parameters-job")
         self.press("Save")
         self.sees("wait:integer=30")

@@ -2,6 +2,7 @@
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
+import { keepDraft } from "./draft.js";
 import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
 import { enhanceSteps, showStepProblems } from "./steps.js";
@@ -11,8 +12,7 @@ const form = document.querySelector("[data-form]");
 let timer;
 let latest = 0;
 
-async function post(purpose) {
-  const body = new URLSearchParams(new FormData(form));
+async function post(purpose, body = new URLSearchParams(new FormData(form))) {
   body.set("_preview", purpose);
   for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
   return (await fetch(form.getAttribute("action"), { method: "POST", body })).text();
@@ -29,6 +29,46 @@ async function preview() {
   } catch {
     // The preview is optional. Submitting the form reports the error.
   }
+}
+
+// Has the node render a part of the form again. Returns the new part, or nothing after an error.
+async function redraw(selector, purpose, body) {
+  const old = form.querySelector(selector);
+  const request = (old.request = post(purpose, body).catch(() => ""));
+  // Anything typed before the response arrives would be lost.
+  old.inert = true;
+  const fresh = parse(await request).querySelector(selector);
+  if (old.request !== request) return;
+  old.inert = false;
+  if (fresh) old.replaceWith(fresh);
+  form.dispatchEvent(new Event("input", { bubbles: true }));
+  return fresh;
+}
+
+async function editParameters(event) {
+  if (!event.target.matches("#parameters button[name]")) return;
+  event.preventDefault();
+  const fresh = await redraw("#parameters", event.target.value);
+  if (!fresh) return form.requestSubmit(event.target);
+  const isNew = event.target.value.endsWith("new");
+  [...fresh.querySelectorAll(isNew ? "[name$='.name']" : "button")].at(-1).focus();
+}
+
+// Shows the parameters of the job that the user has chosen for a new schedule.
+function followJob({ target }) {
+  const selector = "[data-key='Parameters and payload']";
+  if (target.name !== "job" || !form.querySelector(selector)) return;
+  const others = [...new FormData(form)].filter(([name]) => !name.startsWith("payload/"));
+  redraw(selector, "1", new URLSearchParams(others));
+}
+
+// A parameter with one line of text behaves like an <input>. Shift+Enter adds a line.
+function submitOnEnter(event) {
+  const { target, key, shiftKey, isComposing } = event;
+  if (key !== "Enter" || shiftKey || isComposing) return;
+  if (!target.matches("[name^='payload/'][rows='1']") || target.value.includes("\n")) return;
+  event.preventDefault();
+  form.requestSubmit();
 }
 
 async function upload(input) {
@@ -53,6 +93,13 @@ async function upload(input) {
   preview();
 }
 
+if (document.getElementById("steps")) {
+  // Without storage, the form works but keeps no draft.
+  await keepDraft(form, async (body) => localize(parse(await post("draft", body)))).catch(() => {});
+}
+form.addEventListener("click", editParameters);
+form.addEventListener("change", followJob);
+form.addEventListener("keydown", submitOnEnter);
 form.querySelectorAll("[data-cron]").forEach(buildCron);
 form.querySelectorAll("datalist[data-separator]:not(#step-jobs)").forEach(showOffers);
 if (document.getElementById("steps")) {
@@ -60,7 +107,7 @@ if (document.getElementById("steps")) {
     // A preview that is under way describes the cards in their old order.
     clearTimeout(timer);
     latest += 1;
-    return post(action);
+    return redraw("#steps", action);
   });
 }
 if (placeMoments(form)) preview();

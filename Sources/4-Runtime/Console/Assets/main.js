@@ -55,6 +55,8 @@ localize(document);
 document.querySelectorAll(".flow").forEach(revealStep);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
+  // The next user of this tab must not receive the drafts of the previous one.
+  addEventListener("submit", ({ target }) => target.matches("[action$=sign-out]") && sessionStorage.clear());
   keepPlace();
 } catch {
   // Without storage, the page opens at the top.

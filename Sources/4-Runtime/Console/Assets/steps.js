@@ -1,6 +1,6 @@
 // Enhances the step editor. The node still edits the list of steps, but the page is not reloaded.
 
-import { announce, element, parse, patchChildren } from "./dom.js";
+import { announce, element, patchChildren } from "./dom.js";
 
 const nameOf = (card) => card.querySelector("[data-part=name] input").value.trim();
 const needsField = (card) => card.querySelector("[data-part=needs] input");
@@ -62,9 +62,17 @@ function followRename(card) {
   offerNeeds();
 }
 
+// A cleanup step without dependencies covers the whole flow, so it drops the one that "Add step" set.
+function followWhen(card, isCleanup) {
+  const needs = needsField(card);
+  if (card.querySelector("[name$='.stored']").value || !["", needs.defaultValue].includes(needs.value)) return;
+  needs.value = isCleanup ? "" : needs.defaultValue;
+  offerNeeds();
+}
+
 // Copies the errors of a preview into the cards, without touching what the user is typing.
 export function showStepProblems(page) {
-  for (const fresh of page.querySelectorAll("#steps-problem, .step-card [id$=-about]")) {
+  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-card [id$=-about]")) {
     const old = document.getElementById(fresh.id);
     if (!old) continue;
     const isWrong = Boolean(fresh.querySelector(".problem"));
@@ -73,27 +81,22 @@ export function showStepProblems(page) {
     if (control) control.ariaInvalid = isWrong ? "true" : null;
     if (isWrong) old.closest("details")?.toggleAttribute("open", true);
   }
+  const box = document.querySelector(`#step-graph [href="#${document.activeElement.closest(".step-card")?.id}"]`);
+  box?.closest(".flow").scrollTo({ left: box.getCTM().e - 200 });
 }
 
-// `post` sends the form as a preview and returns the text of the response.
-export function enhanceSteps(form, post) {
-  let isBusy = false;
+// `redraw` sends a button's action, and returns the new editor.
+export function enhanceSteps(form, redraw) {
   async function press(button) {
-    const editor = document.getElementById("steps");
-    // Anything typed before the response arrives would be lost.
-    isBusy = editor.inert = true;
-    const fresh = parse(await post(button.value).catch(() => "")).getElementById("steps");
-    isBusy = editor.inert = false;
+    const fresh = await redraw(button.value);
     // An ordinary submission shows why the request failed, and keeps the input.
     if (!fresh) return form.requestSubmit(button);
-    editor.replaceWith(fresh);
     offerNeeds();
     const card = document.getElementById(`step-${button.dataset.step}`) ?? fresh;
     const [action] = button.value.split(" ");
     const again = ["up", "down"].includes(action) && card.querySelector(`[value^="${action} "]`);
     (again || card.querySelector("[data-part=name] input, [data-step]")).focus();
     announce({ add: "Step added.", remove: "Step removed." }[action] ?? "Step moved.");
-    form.dispatchEvent(new Event("input"));
   }
   form.addEventListener("click", (event) => {
     const { target } = event;
@@ -102,10 +105,11 @@ export function enhanceSteps(form, post) {
     }
     if (!target.matches("#steps [data-step]")) return;
     event.preventDefault();
-    if (!isBusy) press(target);
+    press(target);
   });
   form.addEventListener("input", ({ target }) => target.closest(".step-card") && offerNeeds());
   form.addEventListener("change", ({ target }) => {
+    if (target.matches("[data-part=when] select")) followWhen(target.closest(".step-card"), target.value);
     if (target.matches("[data-part=name] input")) followRename(target.closest(".step-card"));
   });
   offerNeeds();

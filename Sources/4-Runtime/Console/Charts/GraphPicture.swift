@@ -6,15 +6,15 @@ enum GraphPicture {
   /// wide.
   static let width = 204
   static let height = 40
-  private static let columnStep = 244
+  private static let gap = 40
   private static let rowStep = 52
   private static let margin = 20
-  private static let maxLetters = 27
 
   static func frame(
-    _ label: String, key: String = "graph", _ cells: [Cell], arrows: [HTML], boxes: [HTML]
+    _ label: String, key: String = "graph", _ cells: [Cell], arrows: [HTML], boxes: [HTML],
+    width: Int = width
   ) -> HTML {
-    let corners = cells.map(corner)
+    let corners = cells.map { corner($0, width) }
     let right = (corners.map(\.x).max() ?? 0) + width + margin
     let bottom = (corners.map(\.y).max() ?? 0) + rowStep
     return """
@@ -24,27 +24,29 @@ enum GraphPicture {
   }
 
   /// Returns the attribute that positions the element around a box.
-  static func position(_ cell: Cell) -> HTML {
-    #"transform="translate(\#(corner(cell).x) \#(corner(cell).y))""#
+  static func position(_ cell: Cell, width: Int = width) -> HTML {
+    #"transform="translate(\#(corner(cell, width).x) \#(corner(cell, width).y))""#
   }
 
-  static func box(_ name: String, about: String, isRound: Bool = false) -> HTML {
-    """
-    \(if: name.count > maxLetters, "<title>\(name)</title>")\
-    <rect width="\(width)" height="\(height)" rx="\(isRound ? height / 2 : 6)"/>\
-    <text x="\(width / 2)" y="17">\(shortened(name))</text> \
-    <text x="\(width / 2)" y="32">\(shortened(about))</text>
-    """
+  static func box(_ name: String, about: String, isRound: Bool = false, width: Int = width) -> HTML
+  {
+    let maxLetters = width * 2 / 15
+    return """
+      \(if: name.count > maxLetters, "<title>\(name)</title>")\
+      <rect width="\(width)" height="\(height)" rx="\(isRound ? height / 2 : 6)"/>\
+      <text x="\(width / 2)" y="17">\(shortened(name, maxLetters))</text> \
+      <text x="\(width / 2)" y="32">\(shortened(about, maxLetters))</text>
+      """
   }
 
-  static func arrow(from start: Cell, to end: Cell) -> HTML {
-    let (from, to) = (corner(start), corner(end))
+  static func arrow(from start: Cell, to end: Cell, width: Int = width) -> HTML {
+    let (from, to) = (corner(start, width), corner(end, width))
     let (startX, startY) = (from.x + width, from.y + height / 2)
     let (endX, endY) = (to.x, to.y + height / 2)
-    let bend = (columnStep - width) / 2
+    let bend = gap / 2
     // An arrow that skips a column runs between two rows, so that it crosses no box.
     let way =
-      to.x - from.x == columnStep
+      to.x - from.x == width + gap
       ? "C\(startX + bend) \(startY) \(endX - bend - 6) \(endY) \(endX - 6) \(endY)"
       : "h10v-\(rowStep / 2)H\(endX - 14)V\(endY)"
     return """
@@ -52,11 +54,11 @@ enum GraphPicture {
       """
   }
 
-  private static func corner(_ cell: Cell) -> (x: Int, y: Int) {
-    (margin + cell.column * columnStep, rowStep - height + cell.row * rowStep)
+  private static func corner(_ cell: Cell, _ width: Int) -> (x: Int, y: Int) {
+    (margin + cell.column * (width + gap), rowStep - height + cell.row * rowStep)
   }
 
-  private static func shortened(_ text: String) -> String {
+  private static func shortened(_ text: String, _ maxLetters: Int) -> String {
     text.count <= maxLetters
       ? text : "\(text.prefix(maxLetters / 2))…\(text.suffix(maxLetters / 2))"
   }

@@ -22,6 +22,8 @@ struct Field: Sendable {
     case file(Link)
     /// The cards of `StepEditor`.
     case steps
+    /// The rows of `ParametersField`.
+    case parameters
     case hidden
   }
 
@@ -76,6 +78,8 @@ struct Field: Sendable {
 
   var isSteps: Bool { if case .steps = kind { true } else { false } }
 
+  var isParameters: Bool { if case .parameters = kind { true } else { false } }
+
   private func with(_ change: (inout Field) -> Void) -> Field {
     var field = self
     change(&field)
@@ -106,6 +110,7 @@ struct Field: Sendable {
     let control: HTML
     switch kind {
     case .hidden, .steps: return Form.hidden([Parameters.Pair(name: name, value: value)])
+    case .parameters: return ParametersField.html(value, remark: remark)
     case .text: control = "<input \(attributes) \(plain)\(list)>"
     case .secret:
       control = #"<input type="password" \#(attributes) autocomplete="new-password" data-secret>"#

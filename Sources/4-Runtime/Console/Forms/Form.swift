@@ -20,6 +20,9 @@ struct Form: Sendable {
   private static let passwordsName = "_passwords"
   /// The hidden field that lists the secret fields, whose values are never sent back.
   private static let secretsName = "_secrets"
+  /// The Enter key presses a form's first button, which must not be one that edits a list.
+  static let defaultButton: HTML =
+    #"<button class="unseen" tabindex="-1" aria-hidden="true"></button>"#
 
   let title: String
   let values: FormValues
@@ -43,9 +46,10 @@ struct Form: Sendable {
   /// - Parameter back: the target of the Back link, unless the request names another page.
   init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
     self.title = title
-    let input =
+    var input =
       fields.first(where: \.isSteps).map { StepInput.gathering(visit.input, current: $0.initial) }
       ?? visit.input
+    if fields.contains(where: \.isParameters) { ParametersField.gather(&input) }
     values = FormValues(fields: fields, input: input, isPosted: visit.purpose != .view)
     here = visit.here
     origin = back
@@ -193,13 +197,16 @@ struct Form: Sendable {
       if field.isSteps {
         for line in values.lines(StepInput.conflictsName) { remark += "<p>\(line)</p>" }
       } else if values.conflicts(field) {
-        remark += "<p>Another user has changed this field to:</p><pre>\(field.initial)</pre>"
+        let theirs = field.isParameters ? ParametersField.summary(field.initial) : field.initial
+        remark += "<p>Another user has changed this field to:</p><pre>\(theirs)</pre>"
       }
+      // `forms.js` may replace the fields of a payload with a different number of them.
+      let id = "\(field.name.hasPrefix("payload") ? "payload" : "field")-\(index)"
       if groups.last?.title != field.group { groups.append((field.group, "", false)) }
       groups[groups.count - 1].content +=
         (field.isSteps ? steps?.html(remark: remark) : nil)
         ?? field.html(
-          "field-\(index)", value: values[field.name], offset: values.input[field.name + ".offset"],
+          id, value: values[field.name], offset: values.input[field.name + ".offset"],
           remark: remark, isWrong: !violations.isEmpty)
       if field.opensGroup || !remark.isEmpty || !violations.isEmpty || values.typed(field) != nil {
         groups[groups.count - 1].isOpen = true

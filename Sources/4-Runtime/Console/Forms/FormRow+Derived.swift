@@ -78,7 +78,7 @@ extension FormRow {
     // Only a channel can subscribe to the cluster's own problems.
     let words = info.choices.map(\.word).filter { info.path != "notify.on" || $0 != "cluster" }
     return lines(
-      for: info, value, syntax: "one of " + words.joined(separator: ", "),
+      for: info, value, syntax: "Enter one per line: \(words.joined(separator: ", ")).",
       text: { $0.typedWord },
       parse: { Value(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) })
   }
@@ -95,12 +95,12 @@ extension FormRow {
 
   /// A list with one item per line.
   ///
-  /// - Parameter syntax: how an item is written, if the field's comment does not make that obvious.
+  /// - Parameter syntax: the sentences that say how the items are written.
   static func lines<Item>(
-    for info: FieldInfo, _ value: any Path<[Item]>, syntax: String = "",
+    for info: FieldInfo, _ value: any Path<[Item]>, syntax: String = "Enter one per line.",
     text: @escaping @Sendable (Item) -> String, parse: @escaping @Sendable (String) -> Item?
   ) -> FormRow {
-    let hint = info.help + (syntax.isEmpty ? " Enter one per line." : " Each line is \(syntax).")
+    let hint = "\(info.help) \(syntax)"
     return lines(info.path, value, info.flag, info.label, hint: hint, text: text, parse: parse)
       .repeated(clearedBy: info.clearFlag ?? "")
   }

@@ -30,54 +30,72 @@ struct PayloadFields: Sendable {
   private static let maxBytes = 128 << 10
 
   private let properties: [Property]
+  /// The payload that the fields edit, or nil if they build a new one.
+  private let stored: [JSON.Member]?
 
   var fields: [Field] { properties.map(\.field) }
 
   /// Returns nil unless the schema describes an object by its properties and is small enough for a
-  /// form.
-  init?(schema bytes: Bytes) {
+  /// form, and the fields can show every value in `stored`.
+  init?(schema bytes: Bytes, stored: [JSON.Member]? = nil) {
     guard let root = try? JSON(parsing: bytes) else { return nil }
     let schema = root.resolvingReference(in: root)
     guard case .object(let members)? = schema["properties"],
       (1...PayloadFields.maximum).contains(members.count),
-      members.allSatisfy({ $0.key.utf8.count <= 100 && !$0.key.contains(where: \.isNewline) })
+      members.allSatisfy({ $0.key.utf8.count <= 100 && !$0.key.contains(where: \.isNewline) }),
+      (stored ?? []).allSatisfy({ members.value(named: $0.key) != nil })
     else { return nil }
     var required: [JSON] = []
     if case .array(let names)? = schema["required"] { required = names }
     var (properties, room) = ([Property](), PayloadFields.maxBytes)
     let passwords = PasswordSchema(bytes)
     for member in members {
-      let schema = member.value.resolvingReference(in: root)
+      var schema = member.value.resolvingReference(in: root)
+      // The node adds only the defaults of parameters to a stored payload.
+      if stored != nil, schema[JobParameters.mark] != .bool(true) {
+        schema = .object((schema.objectMembers ?? []).filter { $0.key != "default" })
+      }
       room -= schema.encoded.utf8.count
       guard room > 0 else { return nil }
       let isRequired = required.contains(.string(member.key))
       let isPassword = passwords?.marks(member.key) == true || PasswordName(member.key) != nil
       var property = PayloadFields.property(
         member.key, schema, isRequired: isRequired, isPassword: isPassword)
+      let given = stored?.value(named: member.key)
+      if let given {
+        guard let text = property.kind == .string ? given.text : given.encoded else { return nil }
+        property.field.initial = text.withPlainLineEnds
+        if text.isEmpty { property.field.isRequired = false }
+      }
       // A default may also contain a password, as a URL or an object can.
-      if !isPassword, schema["enum"] == nil, schema["const"] == nil, let value = schema["default"] {
+      let showsDefault = !isPassword && schema["enum"] == nil && schema["const"] == nil
+      if let value = given ?? (showsDefault ? schema["default"] : nil) {
         let payload = JSON.object([JSON.Member(member.key, value)])
         let shown = Masker().mask(passwords?.hiding(in: payload) ?? payload)[member.key] ?? value
         let text = property.kind == .string ? shown.text : shown.encoded
-        property.field = property.field.hiding { text ?? $0 }
+        property.field = property.field.hiding { text?.withPlainLineEnds ?? $0 }
+      }
+      if given != nil, case .choice(let choices) = property.field.kind {
+        guard choices.map(\.value).contains(property.field.initial) else { return nil }
       }
       properties.append(property)
     }
-    self.properties = properties
+    (self.properties, self.stored) = (properties, stored)
   }
 
   /// Builds the payload. An empty field usually produces no property.
   func payload(_ values: FormValues) throws(Failure) -> Bytes {
-    var members: [JSON.Member] = []
-    for property in properties {
+    var members = stored ?? []
+    let changed = values.changed
+    for property in properties where stored == nil || changed.contains(property.field.name) {
       let text = values[property.field.name]
       guard property.keepsEmpty || !(property.kind == .string ? text : text.trimmed).isEmpty else {
-        if let value = property.hiddenDefault { members.append(JSON.Member(property.key, value)) }
+        members.set(property.key, to: property.hiddenDefault)
         continue
       }
       do {
         let value = property.kind == .string ? .string(text) : try JSON(parsing: text)
-        members.append(JSON.Member(property.key, value))
+        members.set(property.key, to: value)
       } catch {
         guard case .lines = property.field.kind else {
           throw .field(property.field.name, .fieldInvalid, "enter a number, such as 12 or 0.5")
@@ -102,9 +120,8 @@ struct PayloadFields: Sendable {
       let blank: [(String, String)] = appliesDefault ? [] : [("", "")]
       control = .choice(blank + choices.map { ($0.encoded, $0.text ?? $0.encoded) })
     } else if type == "string" {
-      (kind, control) = (
-        .string, schema["default"]?.text?.contains("\n") == true ? .lines(3) : .text
-      )
+      // An <input> would turn pasted line breaks into spaces.
+      (kind, control) = (.string, isPassword ? .password : .lines(1))
     } else if type == "integer" || type == "number" {
       control = .text
     }

@@ -45,6 +45,7 @@ extension TimeSpan {
     case 0: return microseconds < 1_000 ? "<1 ms" : "\(milliseconds) ms"
     case ..<10: return "\(seconds).\(milliseconds / 100 % 10) s"
     case ..<120: return "\(seconds) s"
+    case ..<600 where seconds % 60 > 0: return "\(seconds / 60) min \(seconds % 60) s"
     case ..<3_600: return "\(seconds / 60) min"
     case ..<172_800:
       return "\(seconds / 3_600) h" + (seconds % 3_600 < 60 ? "" : " \(seconds / 60 % 60) min")

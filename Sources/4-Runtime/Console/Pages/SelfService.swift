@@ -52,20 +52,17 @@ enum SelfService {
   /// Returns the form that runs a job without any overrides.
   static func run(_ job: Job, _ visit: RequestContext) throws -> Form {
     try visit.over(job).requireForForm(.runner)
-    let bySchema = PayloadFields(schema: job.payloadSchema)
-    let whole = Field("payload", "Payload", .lines(6), hint: "Optional JSON.")
-    let fields = bySchema?.fields ?? (job.payloadSchema.isEmpty ? [] : [whole])
+    let input = PayloadInput(schema: job.payloadSchema, visit)
+    let fields = job.payloadSchema.isEmpty ? [] : input.fields
     var form = Form("Run \(job.name)", fields, visit, back: job.link)
     form.about = about(job)
-    @Sendable func payload(_ values: FormValues) throws(Failure) -> Bytes {
-      try bySchema?.payload(values) ?? values.bytes("payload")
-    }
     let shown = Passwords(schemas: [job.payloadSchema]).hiding(
-      in: (try? payload(form.values)) ?? [])
+      in: (try? input.payload(form.values)) ?? [])
     form.command = CLICommand("run", job.name).payload(shown, of: job)
     return form.submits("Run") { values in
       let execution: Execution = try await visit.write(
-        Methods.JobService.executeJob, ExecuteJobRequest(job: job.name, payload: payload(values)))
+        Methods.JobService.executeJob,
+        ExecuteJobRequest(job: job.name, payload: input.payload(values)))
       return .done(execution.disposition.notice, at: .execution(execution.id))
     }
   }

@@ -71,8 +71,6 @@ extension RequestContext {
   }
 
   private func schemas(ofJob name: String) async throws -> [PasswordSchema] {
-    guard !name.isEmpty else { return [] }
-    let job: Job? = try await readIfServed(Methods.JobService.getJob, GetJobRequest(job: name))
-    return PasswordSchema(job?.payloadSchema ?? []).map { [$0] } ?? []
+    PasswordSchema(try await payloadSchema(ofJob: name)).map { [$0] } ?? []
   }
 }

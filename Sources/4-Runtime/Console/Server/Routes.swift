@@ -52,6 +52,7 @@ enum Routes {
     ("jobs/*/versions", .page(JobVersionPages.list)),
     ("jobs/*/rollback", .form(JobVersionPages.rollBack)),
     ("jobs/*/copy", .form(JobEditor.copy)),
+    ("jobs/*/rename", .form(JobForms.rename)),
     ("jobs/*/export", .data(PortableJob.export)),
     ("jobs/*/run", .form(JobForms.run)),
     ("jobs/*/enable", .form(JobForms.enable)),

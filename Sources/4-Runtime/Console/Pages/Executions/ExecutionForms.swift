@@ -6,14 +6,11 @@ import Units
 enum ExecutionForms {
   static func requeue(_ visit: RequestContext) async throws -> Form {
     let execution = try await visit.execution(withPayload: true)
-    let isEditable = execution.payload.count <= 256 << 10
-    let stored = isEditable ? Payload(execution.payload).text?.withPlainLineEnds : nil
-    var fields = [
-      ExecutionDefinition.keepField
-    ]
     let passwords = try await visit.passwords(of: execution)
-    let payload = Field("payload", "Payload", .lines(8), stored ?? "").hiding(passwords.hiding(in:))
-    if stored != nil { fields.insert(payload, at: 0) }
+    let input = PayloadInput(
+      schema: try await visit.payloadSchema(ofJob: execution.job), stored: execution.payload,
+      passwords: passwords, visit)
+    var fields = input.fields + [ExecutionDefinition.keepField]
     let members = try await visit.members(
       of: execution.id, maxPages: execution.children > 0 ? 1 : 0)
     if members.contains(where: { !$0.step.isEmpty || !$0.host.isEmpty && $0.moreChildren }) {
@@ -28,29 +25,25 @@ enum ExecutionForms {
     form.about = """
       Creates a new execution with a full set of retries. Execution \
       \(HTML.execution(execution.id)) is not \
-      changed.\(if: !earlier.isEmpty, " It was already run again as \(earlier).")\(if: stored == nil, " The payload cannot be edited here, because it is too large or binary.")
+      changed.\(if: !earlier.isEmpty, " It was already run again as \(earlier).")\(if: input.fields.isEmpty, " The payload cannot be edited here, because it is too large or binary.")
       """
-    let isEdited = form.values.changed.contains("payload")
-    let difference: HTML =
-      isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
+    form.about = .line(form.about, input.link)
+    let edited = input.shown(form.values)
+    var difference = HTML()
+    if !edited.isEmpty, let before = Payload(passwords.hiding(in: execution.payload)).text {
+      difference = Payload.difference(from: before, to: Payload(Bytes(edited.utf8)).text ?? "")
+    }
     form.preview = difference
     form.command =
-      CLICommand("execution requeue", execution.id).option(
-        "payload", isEdited ? form["payload"] : ""
-      )
+      CLICommand("execution requeue", execution.id).option("payload", edited)
       .flag("keep-definition", if: form.values.flag("keep_definition"))
       .option("from", form.values.text("from_step"))
     @Sendable func makeRequest(_ values: FormValues) throws -> RequeueExecutionsRequest {
       var request = RequeueExecutionsRequest(
         selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"),
         fromStep: values.text("from_step"))
-      if isEdited {
-        (request.payload, request.contentType) = (values.bytes("payload"), execution.contentType)
-        guard !request.payload.isEmpty else {
-          throw Failure.field(
-            "payload", .fieldInvalid, "the payload cannot be removed: enter {} or null instead")
-        }
-      }
+      request.payload = try input.replacement(values)
+      if !request.payload.isEmpty { request.contentType = execution.contentType }
       return request
     }
     if execution.mayHaveParts {

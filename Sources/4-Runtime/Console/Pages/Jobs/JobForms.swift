@@ -6,8 +6,7 @@ enum JobForms {
   static func run(_ visit: RequestContext) async throws -> Form {
     let job = try await visit.job()
     guard visit.over(job).may(.operator) else { return try SelfService.run(job, visit) }
-    let made = PayloadFields(schema: job.payloadSchema)
-    let bySchema = visit.input["as"] == "json" ? nil : made
+    let input = PayloadInput(schema: job.payloadSchema, visit)
     let options = [
       Field.priority(job.priority),
       Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line."),
@@ -20,15 +19,8 @@ enum JobForms {
     let target = JobRow.target
     let folded =
       options.map { $0.under("Priority, labels and hosts") } + target.map { $0.field(job) }
-    let whole = Field("payload", "Payload", .lines(6), hint: "Optional JSON.")
-    var form = Form(
-      "Run \(job.name)",
-      (bySchema?.fields ?? [whole]) + force + folded, visit, back: job.link)
-    let other = HTML.link(
-      bySchema == nil ? "Edit the payload as a form" : "Edit the payload as JSON",
-      visit.here.with("as", bySchema == nil ? "" : "json"))
-    form.about = .line(
-      .excerpt(job.description, bytes: 1_000), job.target?.html, made == nil ? nil : other)
+    var form = Form("Run \(job.name)", input.fields + force + folded, visit, back: job.link)
+    form.about = .line(.excerpt(job.description, bytes: 1_000), job.target?.html, input.link)
     /// The plan does not depend on the payload, which may still be incomplete.
     @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
       let on = HostSelector.text([values.text("placement.required")])
@@ -42,7 +34,7 @@ enum JobForms {
     @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
       let run = try planned(values)
       return ExecuteJobRequest(
-        job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
+        job: job.name, payload: try input.payload(values),
         priority: run.priority, placement: run.placement, target: run.target,
         labels: try values.labels("labels"), force: values.flag("force"))
     }
@@ -60,6 +52,25 @@ enum JobForms {
       let execution: Execution = try await visit.write(
         Methods.JobService.executeJob, request(values))
       return .done(execution.disposition.notice, at: .execution(execution.id))
+    }
+  }
+
+  static func rename(_ visit: RequestContext) async throws -> Form {
+    // A repeated submission would no longer find the job.
+    if visit.purpose == .view { _ = try await visit.job() }
+    let fields = [Field("new_name", "New name", .text, visit.name).required]
+    var form = Form("Rename \(visit.name)", fields, visit, back: .job(visit.name))
+    form.about = """
+      The job keeps its schedules, versions and executions, and the flows that run it are updated. \
+      Your own scripts and programs must use the new name.
+      """
+    let name = form.values.text("new_name")
+    form.command = CLICommand("job rename", visit.name, name)
+    return form.submits("Rename") { _ in
+      guard name != visit.name else { return .done("No changes to save.", at: .job(name)) }
+      try await visit.perform(
+        Methods.JobService.renameJob, RenameJobRequest(job: visit.name, newName: name))
+      return .done("Renamed \(visit.name) to \(name).", at: .job(name))
     }
   }
 

@@ -21,17 +21,21 @@ enum JobPages {
     let (scope, rights) = (FilterText.term("job", job.name), visit.over(job))
     let summaries: SummarizeJobsResponse = try await visit.read(
       Methods.JobService.summarizeJobs,
-      SummarizeJobsRequest(filter: FilterText.term("name", job.name), module: job.module))
+      SummarizeJobsRequest(
+        filter: FilterText.term("name", job.name), module: job.module, compareDurations: true))
     let summary =
       summaries.jobs.first
       ?? JobSummary(name: job.name, running: job.count("RUNNING"), waiting: job.count("WAITING"))
     let days: ListJobDaysResponse = try await visit.read(
       Methods.JobService.listJobDays, ListJobDaysRequest(job: job.name))
-    let stored = try await visit.executions(scope, maximum: 24).executions
-    let recent = try await visit.withReasons(Array(stored.prefix(10)))
+    let stored: ListExecutionsResponse = try await visit.read(
+      Methods.ExecutionService.listExecutions,
+      ListExecutionsRequest(pageSize: 24, filter: scope, omitParts: true))
+    let recent = try await visit.withReasons(Array(stored.executions.prefix(10)))
     let actions = [
       job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
+      rights.button("Rename…", job.link / "rename"),
       rights.button("Versions", job.link / "versions", for: .viewer),
       rights.button("Export", job.link / "export", for: .viewer),
       IncidentPages.silenceButton(job: job.name, rights),
@@ -48,6 +52,7 @@ enum JobPages {
         try await alerts(job, summary, visit),
         try await IncidentPages.callouts(job: job.name, visit),
         visit.callouts(job.codedWarnings), statistics(job, summary),
+        try await StepGrid.section(job, runs: recent, visit),
         .section("Command", job.commandBlock), StepsSection.html(job),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: scope)),
@@ -58,7 +63,7 @@ enum JobPages {
           )),
         try await schedules(job, summary, visit),
         .columns(
-          DurationCharts.runs(summary.runs, stored: stored.map(\.id)),
+          DurationCharts.runs(summary.runs, stored: stored.executions.map(\.id)),
           DurationCharts.days(days.days, scope: scope, visit)),
         OutcomeChart.isUniform(days.days)
           ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, visit),
@@ -77,6 +82,9 @@ enum JobPages {
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
         actions: visit.over(job).post("Enable", job.link / "enable")
           + visit.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
+    }
+    if let slowdown = summary.slowdown {
+      callouts += .callout(.warning, "<b>This job has become much slower.</b> \(slowdown)")
     }
     guard let health = job.health, health.isUnhealthy else { return callouts }
     let execution = try await visit.executionIfStored(health.execution)

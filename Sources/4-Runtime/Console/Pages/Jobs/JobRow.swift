@@ -67,11 +67,17 @@ extension FormRow<Job> {
         hint: info.help + " Enter one KEY=/pointer per line.")
     case "secrets":
       lines(
-        for: info, \.secrets, syntax: SecretReference.textForms, text: { $0.text },
+        for: info, \.secrets,
+        syntax: """
+          Enter one per line. For example, db/password=PGPASSWORD puts the secret db/password into the \
+          variable PGPASSWORD, and tls/key=file:KEY puts tls/key into a file whose path is in KEY.
+          """, text: { $0.text },
         parse: { SecretReference(text: $0.trimmed) })
     case "pools":
       lines(
-        for: info, \.pools, syntax: "NAME or NAME=UNITS", text: { $0.text },
+        for: info, \.pools,
+        syntax: "Enter one pool per line. To take three units, write database=3.",
+        text: { $0.text },
         parse: { PoolClaim(text: $0.trimmed) })
     case "steps": steps(flag: info.flag, label: info.label, clearFlag: info.clearFlag ?? "")
     case "retry.multiplier_permille": multiplier(info.path, \.retry.orEmpty.multiplierPermille)

@@ -33,6 +33,11 @@ extension JobSummary {
       count(running, "running", "state = RUNNING"), count(waiting, "waiting", FilterText.waiting))
   }
 
+  /// A sentence about the job's duration, or nil unless the job has become much slower.
+  var slowdown: HTML? {
+    formerDuration.map { "Runs now take \(HTML.duration(usualDuration)), up from \($0.brief)." }
+  }
+
   var deadLetterFilter: String {
     FilterText.all([FilterText.term("job", name), "dead_letter = true"])
   }

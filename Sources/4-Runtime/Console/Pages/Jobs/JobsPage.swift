@@ -25,7 +25,7 @@ enum JobsPage {
         pageSize: Listing.pageSize, skip: pager.skip, filter: listing.filter,
         orderBy: order, module: visit.module,
         words: search.isFilter ? "" : search.words.joined(separator: " "),
-        only: only.uppercased()), visit)
+        only: only.uppercased(), compareDurations: true), visit)
     var table = try await table(list.jobs, isOfFailing: only == "failing", visit)
     table.order = (order, visit.here)
     let tabs = views.map { key, title -> (HTML, Link, Bool) in
@@ -93,6 +93,10 @@ enum JobsPage {
   /// or else its description.
   private static func title(_ job: JobSummary, _ visit: RequestContext) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
+    if let slowdown = job.slowdown {
+      parts.append(Badge.html("Slower", .warning))
+      about = slowdown
+    }
     if let health = job.health, health.isUnhealthy {
       parts.append(
         health.execution.isEmpty

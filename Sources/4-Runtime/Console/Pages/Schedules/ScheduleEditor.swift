@@ -7,11 +7,13 @@ enum ScheduleEditor {
   static func create(_ visit: RequestContext) async throws -> Form {
     var blank = Schedule(overlap: .skip, catchUp: .latest)
     blank.timing = .cron("0 2 * * *")
-    let definition = ScheduleFields(base: blank)
+    let schema = try? await visit.payloadSchema(ofJob: visit.input["job"].trimmed)
+    let input = PayloadInput(schema: schema ?? [], stored: [], visit)
+    let definition = ScheduleFields(base: blank, input: input)
     let names = [try await jobField(visit), Field("name", "Name", hint: "For example, nightly.")]
     var form = Form(
       "New schedule", names.map(\.required) + definition.fields, visit, back: .schedules)
-    form.about = await overwriteWarning(forJob: form["job"], visit)
+    form.about = .line(await overwriteWarning(forJob: form["job"], visit), input.link)
     try await form.tryOut(visit) {
       try await CronFields.preview(of: definition.read($0).schedule, visit)
     }
@@ -36,13 +38,11 @@ enum ScheduleEditor {
 
   static func edit(_ visit: RequestContext) async throws -> Form {
     let stored = try await visit.schedule()
-    let passwords = try await visit.passwords(ofJob: stored.job)
-    let definition = ScheduleFields(base: stored)
-    let shown = definition.fields.map {
-      $0.name == "payload" ? $0.hiding(passwords.hiding(in:)) : $0
-    }
-    var form = Form("Edit \(stored.path)", shown, visit, back: stored.link)
-    form.about = await overwriteWarning(forJob: stored.job, visit)
+    let schema = try await visit.payloadSchema(ofJob: stored.job)
+    let input = PayloadInput(schema: schema, stored: stored.payload, visit)
+    let definition = ScheduleFields(base: stored, input: input)
+    var form = Form("Edit \(stored.path)", definition.fields, visit, back: stored.link)
+    form.about = .line(await overwriteWarning(forJob: stored.job, visit), input.link)
     form.version = stored.version
     form.command = definition.command(CLICommand("schedule update", stored.path), form.values)
     try await form.tryOut(visit) {

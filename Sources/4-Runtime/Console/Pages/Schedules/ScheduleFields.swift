@@ -57,7 +57,6 @@ struct ScheduleFields: Sendable {
     .windows("exclusions", \.exclusions, "exclude", "Excluded times"),
   ]
   private static let contents: [Row] = [
-    .json("payload", \.payload, "payload", "Payload", 4),
     .text("content_type", \.contentType, "content-type", "Content type", hint: "Default: JSON."),
     .text("queue", \.queue, "queue", "Queue", hint: "Default: the job's queue."),
     .number(
@@ -80,17 +79,15 @@ struct ScheduleFields: Sendable {
   }
 
   let base: Schedule
+  let input: PayloadInput
 
   /// The rows of the form, without the fields whose values would not survive a round trip through a
   /// browser.
   private var rows: [Row] {
-    let contents = Self.contents.filter {
-      ($0.path != "payload" || Payload(base.payload).text != nil)
-        && ($0.path != "labels" || FormValues.canEdit(base.labels))
-    }
+    let contents = Self.contents.filter { $0.path != "labels" || FormValues.canEdit(base.labels) }
     return Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and queued runs")
       + Self.exclusions.under("Holidays and exclusions")
-      + contents.under("Payload and other settings")
+      + contents.under("Other settings")
   }
 
   var fields: [Field] {
@@ -110,7 +107,14 @@ struct ScheduleFields: Sendable {
         hint: "An @every interval is counted from this time."),
     ]
     let shown = (range + [timing[1]]).map { Field.hidden(Self.shownPrefix + $0.name, $0.initial) }
-    return shown + timing + [Self.overlap.field(base)] + range.map { $0.under(Self.limitsTitle) }
+    let payload = input.fields.map { field in
+      var field = field.under("Parameters and payload")
+      // The fields of a new schedule are replaced when the user chooses another job.
+      (field.opensGroup, field.isPinned) = (input.link != nil, base.id.isEmpty)
+      return field
+    }
+    let first = shown + timing + [Self.overlap.field(base)]
+    return first + payload + range.map { $0.under(Self.limitsTitle) }
       + rows.map { $0.field(base) }
   }
 
@@ -123,6 +127,10 @@ struct ScheduleFields: Sendable {
     schedule.startTime = try moment("start_time", base.startTime, values)
     schedule.endTime = try moment("end_time", base.endTime, values)
     var mask = values.changed.filter((rows.map(\.path) + ["zone"]).contains)
+    if input.isChanged(values) {
+      schedule.payload = try input.payload(values)
+      mask.append("payload")
+    }
     if schedule.startTime != base.startTime { mask.append("start_time") }
     if schedule.endTime != base.endTime { mask.append("end_time") }
     if schedule.timing != base.timing {
@@ -147,6 +155,7 @@ struct ScheduleFields: Sendable {
     let options = [
       ("zone", "zone", schedule.zone), ("start_time", "start", schedule.startTime?.stamp ?? ""),
       ("end_time", "end", schedule.endTime?.stamp ?? ""),
+      ("payload", "payload", input.shown(values)),
       ("overlap", "overlap", schedule.overlap.word.lowercased().replacing("_", with: "-")),
     ]
     for (path, flag, value) in options where mask.contains(path) {

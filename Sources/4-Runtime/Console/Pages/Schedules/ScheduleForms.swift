@@ -47,10 +47,16 @@ enum ScheduleForms {
   }
 
   static func trigger(_ visit: RequestContext) async throws -> Form {
-    var form = form(
-      "Run", [Field("anyway", "Run even if the previous run is still active", .checkbox)], visit)
-    form.about = "Runs the job once with the schedule's payload. Scheduled runs are not affected."
+    let stored = try await visit.schedule()
+    let schema = try await visit.payloadSchema(ofJob: stored.job)
+    let input = PayloadInput(schema: schema, stored: stored.payload, visit)
+    let anyway = Field("anyway", "Run even if the previous run is still active", .checkbox)
+    var form = form("Run", input.fields + [anyway], visit)
+    form.about = .line(
+      "Runs the job once. The schedule and its values are not changed.", input.link)
     form.command = CLICommand("schedule trigger", visit.schedulePath).option(
+      "payload", input.shown(form.values)
+    ).option(
       "overlap", form.values.flag("anyway") ? "allow" : "")
     try await form.tryOut(visit) { _ in
       let schedule = try await visit.schedule()
@@ -62,7 +68,9 @@ enum ScheduleForms {
       let answer: TriggerScheduleResponse = try await visit.write(
         Methods.ScheduleService.triggerSchedule,
         TriggerScheduleRequest(
-          schedule: visit.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified))
+          schedule: visit.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified,
+          payload: input.replacement(values),
+          contentType: input.isChanged(values) ? stored.contentType : ""))
       guard answer.execution.isEmpty else { return .done("", at: .execution(answer.execution)) }
       let notice = answer.skipped ? "The run was skipped" : "The run was queued"
       return .done("\(notice), because the previous run is still active.", at: visit.scheduleLink)
@@ -125,6 +133,11 @@ enum ScheduleForms {
       Runs the job for each scheduled time in a past range, one after the other, whether or not \
       it ran at that time.
       """
+    let stored = try await visit.schedule()
+    let payload = Payload(try await visit.passwords(ofJob: stored.job).hiding(in: stored.payload))
+    if !stored.payload.isEmpty {
+      form.about += " Each run receives the schedule's values: \(payload.excerpt)"
+    }
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
     form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0])
       .option(

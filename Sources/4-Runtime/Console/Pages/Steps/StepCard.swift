@@ -78,7 +78,7 @@ struct StepCard: Hashable, Sendable {
   static func path(_ index: Int, _ part: Part) -> String { "steps[\(index)].\(part.rawValue)" }
 
   /// Whether the user has entered nothing. Such a card is not saved.
-  var isBlank: Bool { texts.keys.allSatisfy { $0 == .runs } }
+  var isBlank: Bool { texts.keys.allSatisfy { $0 == .runs || $0 == .needs } }
   var runsJob: Bool { self[.runs].isEmpty }
   var storedName: String { self[self[.renamedFrom].isEmpty ? .name : .renamedFrom] }
   var hasHiddenText: Bool { texts.values.contains { $0.contains(Masker.marker) } }

@@ -69,11 +69,10 @@ struct StepEditor {
     let add = button("Add step", .add, at: cards.count, focus: cards.count)
     let base = Parameters.Pair(
       name: StepInput.baseName, value: [StepCard](text: field.initial).map(\.fingerprints).text)
-    // The Enter key presses a form's first button, which must not be one that moves a step.
     return """
-      <div class="field" id="steps"><button class="unseen" tabindex="-1" aria-hidden="true"></button>\
-      <b>\(field.label)</b><p class="hint">Each step runs a command or another job. Steps run at the \
-      same time unless one depends on another.</p><div class="problem">\(remark)</div>\
+      <div class="field" id="steps">\(Form.defaultButton)<b>\(field.label)</b>\
+      <p class="hint">Each step runs a command or another job. A new step follows the previous one. \
+      To run steps in parallel, give them the same “Depends on”.</p><div class="problem">\(remark)</div>\
       <div class="problem" id="steps-problem">\(general)</div>\(Form.hidden([base]))\
       \(cards.indices.map(card))\(if: !cards.isEmpty, field.offers.html("step-jobs"))\
       <div>\(if: cards.count < StepCard.maxCount, add)</div></div>
@@ -97,6 +96,7 @@ struct StepEditor {
       return .fold(title, isOpen: isOpen, #"<div class="parts">\#(controls(parts))</div>"#)
     }
     return """
+      <div class="step-order" id="step-\(index)-order">\(graph.order(of: index))</div>\
       <div class="step-card" id="step-\(index)" role="group" aria-label="Step \(index + 1)">\(names)\
       <div class="heading"><b>Step \(index + 1)</b><div class="actions">\(buttons)</div></div>\
       <div class="parts">\(controls([.name, .runs, .command, .job, .needs, .when]))\

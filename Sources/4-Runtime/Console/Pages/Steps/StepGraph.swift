@@ -1,12 +1,10 @@
 import Messages
 
-/// The graph beside the step editor. It runs from top to bottom like the cards, and accepts steps that
-/// are not valid yet.
+/// The graph beside the step editor, which accepts steps that are not valid yet. As in every graph of
+/// a flow, time runs to the right and parallel steps are stacked.
 struct StepGraph {
-  /// The sizes of the grid, in pixels. The size of a box is that of `GraphPicture`.
-  private static let columnStep = GraphPicture.width + 20
-  private static let rowStep = GraphPicture.height + 28
-  private static let margin = 12
+  /// The width of a box in pixels, with which three columns fit beside the cards.
+  private static let width = 128
 
   private let steps: [FlowStep]
   /// The positions of the steps that each step needs, including implied needs.
@@ -21,12 +19,28 @@ struct StepGraph {
   }
 
   /// The positions of the steps that depend on themselves.
-  var cyclic: [Int] {
-    steps.indices.filter { index in
-      var (open, seen) = (needs[index], Set(needs[index]))
-      while let next = open.popLast() { open += needs[next].filter { seen.insert($0).inserted } }
-      return seen.contains(index)
+  var cyclic: [Int] { steps.indices.filter { predecessors(of: $0).contains($0) } }
+
+  private func predecessors(of index: Int) -> Set<Int> {
+    var (open, seen) = (needs[index], Set(needs[index]))
+    while let next = open.popLast() { open += needs[next].filter { seen.insert($0).inserted } }
+    return seen
+  }
+
+  /// Says when a step runs, compared with the step above it.
+  func order(of index: Int) -> HTML {
+    guard index > 0 else { return "" }
+    let above = title(index - 1)
+    if predecessors(of: index).contains(index - 1) {
+      return #"<p class="after">After \#(above)</p>"#
     }
+    return predecessors(of: index - 1).contains(index)
+      ? #"<p class="before">Before \#(above)</p>"#
+      : #"<p class="parallel">In parallel with \#(above)</p>"#
+  }
+
+  private func title(_ index: Int) -> String {
+    steps[index].name.isEmpty ? "Step \(index + 1)" : steps[index].name
   }
 
   func html(_ shown: [Int], invalid: Set<Int>) -> HTML {
@@ -40,37 +54,21 @@ struct StepGraph {
         return FlowGraph.Box(
           key: String(index), needs: earlier.map { String($0) }, title: "", about: "", link: .jobs)
       })
-    func corner(_ key: String) -> (x: Int, y: Int) {
-      let cell = layout.cells[key] ?? GraphLayout.Cell()
-      return (Self.margin + cell.row * Self.columnStep, Self.margin + cell.column * Self.rowStep)
+    func cell(_ key: String) -> GraphLayout.Cell { layout.cells[key] ?? GraphLayout.Cell() }
+    let arrows = layout.arrows.map { arrow -> HTML in
+      let path = GraphPicture.arrow(from: cell(arrow.from), to: cell(arrow.to), width: Self.width)
+      return #"<g class="arrow">\#(path)</g>"#
     }
-    let arrows = layout.arrows.map { Self.arrow(from: corner($0.from), to: corner($0.to)) }
     let boxes = shown.map { index -> HTML in
-      let (step, place) = (steps[index], corner(String(index)))
-      let title = step.name.isEmpty ? "Step \(index + 1)" : step.name
-      return """
-        <a href="#step-\(index)" class="step\(if: invalid.contains(index), " failed")" \
-        transform="translate(\(place.x) \(place.y))">\(GraphPicture.box(title, about: step.caption))</a>
-        """
+      """
+      <a href="#step-\(index)" class="step\(if: invalid.contains(index), " failed")" \
+      \(GraphPicture.position(cell(String(index)), width: Self.width))>\
+      \(GraphPicture.box(title(index), about: steps[index].caption, width: Self.width))</a>
+      """
     }
-    let corners = layout.cells.keys.map(corner)
-    let width = (corners.map(\.x).max() ?? 0) + GraphPicture.width + Self.margin
-    let height = (corners.map(\.y).max() ?? 0) + GraphPicture.height + Self.margin
-    return """
-      <div class="flow" id="step-graph"><svg width="\(width)" height="\(height)" role="group" \
-      aria-label="Graph of the flow"><g aria-hidden="true">\(arrows)</g>\(boxes)</svg></div>
-      """
-  }
-
-  private static func arrow(from: (x: Int, y: Int), to: (x: Int, y: Int)) -> HTML {
-    let (startX, startY) = (from.x + GraphPicture.width / 2, from.y + GraphPicture.height)
-    let (endX, endY) = (to.x + GraphPicture.width / 2, to.y)
-    // An arrow that skips a row runs between two columns, so that it crosses no box.
-    let side = to.y - from.y == rowStep ? "" : "H\(from.x - 10)V\(endY - 14)"
-    return """
-      <g class="arrow"><path d="M\(startX) \(startY)v\(side.isEmpty ? 14 : 8)\(side)\
-      H\(endX)V\(endY - 2)"/>\
-      <path d="M\(endX) \(endY)l-4-7h8z"/></g>
-      """
+    let picture = GraphPicture.frame(
+      "Graph of the flow", Array(layout.cells.values), arrows: arrows, boxes: boxes,
+      width: Self.width)
+    return #"<div id="step-graph">\#(picture)</div>"#
   }
 }

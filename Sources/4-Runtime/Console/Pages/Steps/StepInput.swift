@@ -80,11 +80,34 @@ enum StepInput {
     }
   }
 
+  /// Two steps of a chain also swap their turns, unless the second one uses the first one's outcome.
+  private static func moveDown(_ index: Int, in cards: inout [StepCard]) {
+    let (first, second) = (cards[index], cards[index + 1])
+    cards.swapAt(index, index + 1)
+    guard second.needs == [first[.name]], !second[.name].isEmpty, first[.when] == second[.when],
+      !(second[.forEach] + second[.condition]).contains(first[.name])
+    else { return }
+    for other in cards.indices where !cards[other].needs.contains(first[.name]) {
+      cards[other].needs.replace([second[.name]], with: [first[.name]])
+    }
+    cards[index].needs = first.needs
+    cards[index + 1].needs = [second[.name]]
+  }
+
   private static func apply(_ action: Action, at index: Int, to cards: inout [StepCard]) {
     switch action {
-    case .add where cards.count < StepCard.maxCount: cards.append(.blank)
-    case .up where cards.indices.dropFirst().contains(index): cards.swapAt(index, index - 1)
-    case .down where cards.indices.dropLast().contains(index): cards.swapAt(index, index + 1)
+    case .add where cards.count < StepCard.maxCount:
+      var card = StepCard.blank
+      if let previous = cards.lastIndex(where: { $0[.when].isEmpty }) {
+        // A dependency needs a name, and follows it when the user changes that name.
+        var number = previous + 1
+        while cards.contains(where: { $0[.name] == "step-\(number)" }) { number += 1 }
+        if cards[previous][.name].isEmpty { cards[previous][.name] = "step-\(number)" }
+        card.needs = [cards[previous][.name]]
+      }
+      cards.append(card)
+    case .up where cards.indices.dropFirst().contains(index): moveDown(index - 1, in: &cards)
+    case .down where cards.indices.dropLast().contains(index): moveDown(index, in: &cards)
     case .remove where cards.indices.contains(index):
       let removed = cards.remove(at: index)
       guard !cards.contains(where: { $0[.name] == removed[.name] }) else { return }
