@@ -6,6 +6,9 @@ import Units
 /// principal and its rights.
 final class AccessDirectory {
   private(set) var table = AccessTable()
+  /// Whether `table` is at least as recent as this node's admission to the cluster. Until then, it may
+  /// say that access control is off, or accept tokens that were revoked long ago.
+  var isKnown = false
   /// Incremented whenever an earlier identification may have become invalid.
   private(set) var epoch: UInt64 = 0
   let anonymous = Principal(BuiltInPrincipal.anonymous)

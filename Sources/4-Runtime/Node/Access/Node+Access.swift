@@ -2,6 +2,7 @@ import GRPC
 import Logging
 public import Messages
 import NIOCore
+import Raft
 import Replica
 public import StateMachine
 public import Units
@@ -26,6 +27,12 @@ extension Node {
 
   func updateAccess() {
     let directory = pipeline.directory
+    if !directory.isKnown, let members = replicaBox?.read({ $0.machine.allMembers }) {
+      // The record of a node that continues a backup has no incarnation, like that of an announced node.
+      directory.isKnown =
+        members.contains { $0.node == id && !$0.isAnnounced }
+        || configuration.configuration.isVoter(id) && configuration.index <= appliedPosition.index
+    }
     guard let replicaBox,
       replicaBox.read({ $0.machine.access.revision }) != directory.table.revision
     else { return }

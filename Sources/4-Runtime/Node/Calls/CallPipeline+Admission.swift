@@ -37,6 +37,10 @@ extension CallPipeline {
       principal: principal, call: incoming, isForwarded: isForwarded, epoch: directory.epoch,
       callTrace: callTrace)
     let call = NodeCall(requester, method, request)
+    if !directory.isKnown, !isCurrent, needsAccessRules(call) {
+      guard node.hasJoined else { return call.fail(withoutEffect: .notJoined) }
+      return readObstacle == nil ? recheck(call, nil) : call.fail(impairedFailure(mayRepeat: true))
+    }
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
     // A forwarded call was already counted by the node that forwarded it.
     if !isForwarded, method.isAccounted {
@@ -49,6 +53,19 @@ extension CallPipeline {
     if let answersLocally = method.answersLocally, answersLocally(call) { return }
     if case .read = method.kind, readObstacle != nil { return routeImpairedRead(call) }
     route(call, as: method.kind)
+  }
+
+  /// Whether a call has to wait until this node knows the access rules. The leader checks the calls that
+  /// it handles. A node that cannot join must still be diagnosable, so it reports its status while it
+  /// has no replicated data, and afterwards to the other members.
+  private func needsAccessRules(_ call: NodeCall) -> Bool {
+    guard call.method.isAPI, !node.isLeading else { return false }
+    switch call.method.definition {
+    case Methods.ClusterService.getStatus, Methods.ClusterService.listMembers,
+      Methods.MaintenanceService.diagnose:
+      return node.appliedPosition.index > .zero && !call.requester.isForwarded
+    default: return call.method.kind == .read || call.method.kind == .local
+    }
   }
 
   /// Rejects plaintext from other hosts, because anyone on the network could read a token or
@@ -97,20 +114,25 @@ extension CallPipeline {
   }
 
   /// Catches up with the leader before rejecting a call, because a follower may not yet have
-  /// applied a grant that the caller has just received.
-  private func recheck(_ call: NodeCall, _ refusal: Failure) {
+  /// applied a grant that the caller has just received. `refusal` is nil if this node could not decide.
+  private func recheck(_ call: NodeCall, _ refusal: Failure?) {
     guard !node.isLeading, call.method.isAPI, rechecks.calls < CallPipeline.maxRechecks.calls,
       rechecks.bytes < CallPipeline.maxRechecks.bytes
-    else { return call.fail(refusal) }
+    else {
+      let text = "\(node.options.name) is still catching up: try again, or use another node"
+      return call.fail(refusal ?? Failure(.unavailable, .notReady, text))
+    }
     rechecks = (rechecks.calls + 1, rechecks.bytes + call.request.count)
     if call.method.isStream { call.pause() }
     node.query(Query(.barrier, []), for: nil) { [unowned self] answer in
       rechecks = (rechecks.calls - 1, rechecks.bytes - call.request.count)
       if call.isEnded { return call.release() }
-      guard case .success = answer.result else {
+      if case .failure(let failure) = answer.result {
+        guard let refusal else { return call.fail(withoutEffect: failure) }
         let doubt = "; this node cannot reach a leader, so its access rules may be out of date"
         return call.fail(withoutEffect: .noLeader(refusal.message + doubt))
       }
+      directory.isKnown = true
       let waited = waiting.count
       receive(call.call, call.request, call.method, isCurrent: true)
       // A stream that waits for a leader stays paused.
