@@ -130,6 +130,26 @@ import Units
     #expect(text(node.query(.traceEvent, TraceEventRequest(id: ours.ended))).contains("theirs"))
   }
 
+  @Test func workerDownloadsOnlyTheBundlesThatItMayRun() throws {
+    var node = SingleNode.withTwoTeams()
+    for name in ["a", "b"] { node.deploy(name, files: name, jobs: [name: "run-\(name)"]) }
+    func bundles(of principal: String) -> [String] {
+      ["a", "b"].filter { node.machine.mayDownload(SingleNode.bundle($0), as: principal) }
+    }
+    for (principal, narrowing, expected) in [
+      ("all", Binding(), ["a", "b"]), ("module", Binding(modules: ["a"]), ["a"]),
+      ("handler", Binding(names: ["run-b"]), ["b"]), ("queue", Binding(queues: ["gpu"]), []),
+    ] {
+      node.grant(principal, .worker, narrowing)
+      #expect(bundles(of: principal) == expected, "\(principal)")
+    }
+    let hello = Hello(name: "w", queues: ["gpu"], capacity: 1, anyHandler: true)
+    node.send(.openSession, OpenSessionRequest(hello: hello), principal: "queue")
+    _ = node.enqueue("b") { $0.queue = "gpu" }
+    let grants = node.dispatch(node.machine.allSessions.map(\.id))
+    #expect(grants.count == 1 && bundles(of: "queue") == ["b"] && bundles(of: "module") == ["a"])
+  }
+
   @Test(arguments: SingleNode.narrowings)
   func listsHaveOnlyOnesOwn(narrowing: Binding) throws {
     var (node, _, _) = try cluster()

@@ -46,6 +46,24 @@ import Units
     return answer.code == .ok ? try Messages.Bundle(decoding: answer.body).received : nil
   }
 
+  @Test func narrowedWorkerGetsNoChunkOfAForeignBundle() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    let bytes = try BundleTests.made("head -c 300000 /dev/urandom > a; tar -cf out a")
+    #expect(try await BundleTests.upload(bytes, to: cluster)?.code == .ok)
+    try await cluster.enableAccess()
+    try await cluster.grant("wide", .worker)
+    try await cluster.grant("narrow", .worker, names: ["other"])
+    let cases: [(String, UInt64, Int)] = [("wide", 0, 2), ("narrow", 0, 0), ("narrow", 1 << 18, 0)]
+    for (worker, offset, chunks) in cases {
+      let request = DownloadBundleRequest(hash: ContentHash(of: bytes).description, offset: offset)
+      let stream = try await cluster.open(
+        0, Methods.ModuleService.downloadBundle, request.encoded(), closes: true, by: worker)
+      #expect(try await stream.waitForEnd()?.code == (chunks > 0 ? .ok : .permissionDenied))
+      #expect(try await stream.received().messages.count == chunks)
+    }
+    try await cluster.stop()
+  }
+
   @Test func refusesWhatNoWorkerCouldUnpack() async throws {
     let cluster = try await ServiceCluster.start(1)
     // A bundle of three chunks whose last entry is invalid, and a bundle of one chunk.

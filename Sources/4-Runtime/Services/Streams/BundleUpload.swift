@@ -249,6 +249,7 @@ final class BundleDownload {
   private let node: Node
   private let hash: ContentHash
   private var chunk: UInt32
+  private var isPermitted = false
   private var isReading = false
   private var isOver = false
 
@@ -289,7 +290,7 @@ final class BundleDownload {
     var body = hash.bytes
     body.append(bigEndian: chunk)
     let query = Query(.bundleChunk, body)
-    node.query(query, chunk == 0 ? .linearizable : .stale, for: call) { [self] answer in
+    node.query(query, isPermitted ? .stale : .linearizable, for: call) { [self] answer in
       guard !isOver else { return }
       isReading = false
       switch answer.result {
@@ -297,6 +298,18 @@ final class BundleDownload {
         isOver = true
         call.fail(failure, at: answer.position)
       case .success(let bytes):
+        // The check follows the first read, so that this node has applied the caller's lease.
+        let principal = call.requester.principal.name
+        guard isPermitted || node.readMachine({ $0.mayDownload(hash, as: principal) }) == true
+        else {
+          isOver = true
+          let text = """
+            \(principal) may not download bundle \(hash), because it may run no job that uses the \
+            bundle: ask an admin for the worker role in the bundle's module
+            """
+          return call.fail(Failure(.permissionDenied, .permissionDenied, text), at: answer.position)
+        }
+        isPermitted = true
         guard let response = try? DownloadBundleResponse(decoding: bytes) else {
           isOver = true
           return call.fail(

@@ -1,5 +1,5 @@
 import Messages
-import Units
+public import Units
 
 extension StateMachine {
   static let maxBundles = 1_000
@@ -80,6 +80,28 @@ extension StateMachine {
       !jobs.versions.contains(where: { $0.job >= 0 && $0.definition.bundle == hash })
     else { return }
     dropBundle(at: index, &output)
+  }
+
+  /// Whether the principal's workers may run code from the bundle, and may therefore download it.
+  public func mayDownload(_ hash: ContentHash, as principal: String) -> Bool {
+    let rights = access.rights(of: principal)
+    func servesModule(_ module: ModuleState) -> Bool {
+      module.bundles.contains(hash) && rights.has(.worker, over: AccessTarget(module: module.name))
+    }
+    func servesJob(_ job: JobDefinition) -> Bool {
+      job.bundle == hash
+        && rights.serves(queue: job.queue, module: job.module, handler: job.handler)
+    }
+    // An execution may run in a queue other than its job's queue.
+    func needsBundle(_ lease: RecordID) -> Bool {
+      executions.slot(of: lease).map { jobs[version: executions[$0].version].definition.bundle }
+        == hash
+    }
+    return rights.hasEverywhere(.worker) || modules.modules.contains(where: servesModule)
+      || allSessions.contains {
+        $0.principal == principal && $0.leases.contains(where: needsBundle)
+      }
+      || jobs.versions.contains { $0.job >= 0 && servesJob($0.definition) }
   }
 
   /// Returns the bytes of one chunk. The query body is the bundle's hash (32 bytes), followed by

@@ -197,8 +197,8 @@ extension StateMachine {
     case .listAudit:
       return try AuditList.begin(ListAuditEventsRequest(decoding: query.body), auditMasking())
     case .barrier: return .answer([])
-    // No permission check is needed. A caller only knows the hash if it has the bundle, can see its
-    // module, or received a lease that names it.
+    // Uploads and deploys read bundles that no module has yet. `Services` asks `mayDownload` before
+    // it sends any contents to a caller.
     case .getBundle:
       let request = try GetBundleRequest(decoding: query.body)
       guard let hash = ContentHash(text: request.hash), let index = modules.bundle(hash) else {
