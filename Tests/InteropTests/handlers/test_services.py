@@ -160,10 +160,10 @@ class Cleanup(ServiceCase):
                 0,
                 "[success][killed][TERM]",
             ),
-            "ExecStartPre=sh -c 'exit 2'\nExecStart=echo" + stop: (2, "[exit-code][exited][2]"),
+            "ExecStartPre=sh -c 'exit 2'\nExecStart=echo" + stop: (2, "[exit-code][][]"),
             "ExecStart=true\nExecStartPost=false": (1, "[exit-code][exited][0]"),
             "ExecCondition=false\nExecStart=echo": (0, "[exec-condition][exited][1]"),
-            "ExecCondition=sh -c 'exit 255'\nExecStart=echo": (255, "[exit-code][exited][255]"),
+            "ExecCondition=sh -c 'exit 255'\nExecStart=echo": (255, "[exit-code][][]"),
             "ExecStart=true\nExecStopPost=false": (1, ""),
             "ExecStart=echo\n[Unit]\nConditionPathExists=/none\n[Service]": (0, ""),
         }
@@ -181,7 +181,7 @@ class Cleanup(ServiceCase):
         cases = [
             (main, {}, "[signal][killed][TERM]"),
             (main, {"CARILLON_DEADLINE": "2999-01-01T00:00:00Z"}, "[signal][killed][TERM]"),
-            (f"ExecStartPre={waits('')}\nExecStart=echo", late, "[timeout][killed][TERM]"),
+            (f"ExecStartPre={waits('')}\nExecStart=echo", late, "[timeout][][]"),
             (f"ExecStart={ignores}\nTimeoutStopSec=3", late, "[timeout][killed][KILL]"),
             (f"ExecStart={handles}\nKillSignal=SIGINT", late, "int[timeout][exited][0]"),
             (f"{main}\nType=simple\nExecStop=printf stop", late, "stop[timeout][killed][TERM]"),

@@ -122,9 +122,11 @@ enum ShellFunction: CaseIterable {
         done ;;
       esac
       case $_setting in ExecStop*)
-        export SERVICE_RESULT="$_result" EXIT_CODE="${_main_code:-killed}" EXIT_STATUS="${_main_status:-TERM}" ;;
+        export SERVICE_RESULT="$_result"
+        [ -z "$_main_code" ] || export EXIT_CODE="$_main_code" EXIT_STATUS="$_main_status" ;;
       esac
       _code=$(_files=$_files awk "$_expander" "$_program" "$@") || { _failed resources 78; return 1; }
+      [ "$_setting" != ExecStart ] || _main_code=killed _main_status=TERM
       set -- setsid env --default-signal=INT,QUIT,TERM
       case $_setting in
         ExecStop*) (_launch "$@" timeout -k 5 "$_stop_seconds"); _status=$? ;;
@@ -138,10 +140,9 @@ enum ShellFunction: CaseIterable {
       [ "$2" != ExecStart ] || _main_code=$_how _main_status=$_what
       case $3 in *-*) return 0 ;; esac
       case " 0 $_accepted " in *" $1 "*) return 0 ;; esac
-      [ -n "$_main_code" ] || _main_code=$_how _main_status=$_what
       case $2:$_how:$1 in
         ExecCondition:*:255) ;;
-        ExecCondition:exited:*) echo "skipped: ExecCondition= exited with $1" >&2; _kind=exec-condition; set -- 0 ;;
+        ExecCondition:exited:*) echo "skipped: ExecCondition= exited with $1" >&2; _kind=exec-condition _main_code=$_how _main_status=$1; set -- 0 ;;
         ExecStop*:124) echo "$2= ran longer than ${_stop_seconds}s" >&2; _kind=timeout ;;
       esac
       _failed $_kind "$1"
