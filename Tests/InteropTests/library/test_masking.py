@@ -91,6 +91,8 @@ class Masking(unittest.TestCase):
             (r"^k\w+$", "«key»\r\nmonkey\n«kin»"),
             ("ab?c(?!d)x*", "«acx» abcd"),
             (r"(?<name>\p{Lu})[^\s\]a-c-]\u{41}\x42\.", "«ÄxAB.» ÄbAB."),
+            (r"[\p{Extended_Pictographic}\p{Emoji_Component}]+", "a «🔔👍🏽©» é"),
+            (r"\p{Regional_Indicator}+\P{Emoji_Component}", "«🇳🇴!» 🇳🇴1"),
             ("(unreadable", "«all of it»"),
         ]:
             self.check(marked, rules=[rule])

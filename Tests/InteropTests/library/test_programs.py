@@ -11,7 +11,7 @@ logging.basicConfig(level=logging.INFO)
 worker, log = carillon.Worker(), logging.getLogger("shop")
 
 class Unformatted(logging.Handler):
-    def emit(self, record): print(record.getMessage(), file=sys.__stderr__)
+    def emit(self, record): print(record.getMessage(), vars(record) | {"msg": 0}, file=sys.__stderr__)
 
 earlier = []
 worker.handler("earlier")(lambda _: earlier.append(contextvars.copy_context()))
@@ -22,7 +22,7 @@ async def run(context):
     secret = context.secret("logged")
     log.debug("hidden")
     earlier[0].run(log.error, secret)
-    log.error("using %s", secret, exc_info=OSError(secret), extra={"more": secret})
+    log.error("using %s", secret, exc_info=OSError(secret), extra={"more": secret, "deep": {"a": [secret]}})
 
 worker.run()
 """

@@ -8,6 +8,8 @@ import unicodedata
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from . import emoji
+
 Test = Callable[[str], bool]
 
 _ESCAPE = r"\\(?:[pPu]\{[^}]*\}|u[dD][89abAB]\w\w\\u[dD][c-fC-F]\w\w|u\w{4}|x\w\w|c[a-zA-Z]|.)"
@@ -99,6 +101,10 @@ def _test(token: str) -> Test:
     if name in _CLASSES:
         test = _test(_CLASSES[name])
         return lambda one: test(one) != is_negated
+    if name in emoji.PROPERTIES:
+        ranges = [one.split("-") for one in emoji.PROPERTIES[name].split()]
+        codes = {code for ends in ranges for code in range(int(ends[0], 16), int(ends[-1], 16) + 1)}
+        return lambda one: (ord(one) in codes) != is_negated
     category = _CATEGORIES.get(name, name)
     if not re.fullmatch("[CLMNPSZ][a-z]?", category):
         raise ValueError(f"unknown property {name}")

@@ -19,6 +19,34 @@ _FORMATTER = logging.Formatter(logging.BASIC_FORMAT)
 #: The last record that was copied, because several of the program's handlers may receive it.
 _copied: ContextVar[logging.LogRecord | None] = ContextVar("carillon_copied", default=None)
 _installed = threading.Lock()
+#: The attributes that `logging` sets itself. The message and the exception are masked separately.
+_STANDARD = vars(logging.LogRecord("", 0, "", 0, "", (), None)).keys() - {"exc_text", "stack_info"}
+_MAX_DEPTH = 6
+
+
+def _mask_attributes(record: logging.LogRecord) -> None:
+    if record.exc_info:
+        text = _FORMATTER.formatException(record.exc_info)
+        # The program may still need the exception itself, so the record gets its text instead.
+        if output.without_secrets(text) != text:
+            record.exc_info, record.exc_text = None, text
+    for name, value in vars(record).items():
+        if name not in _STANDARD or (name == "msg" and isinstance(value, dict)):
+            setattr(record, name, _masked(value, _MAX_DEPTH))
+
+
+def _masked(value: Any, depth: int) -> Any:
+    """Returns a masked copy, or the value itself if it contains no secret."""
+    if isinstance(value, (str, BaseException)):
+        text = output.without_secrets(str(value))
+        return value if text == str(value) else text
+    if not depth or not isinstance(value, (dict, list, tuple, set)):
+        return value
+    old = list(value.values() if isinstance(value, dict) else value)
+    new = [_masked(one, depth - 1) for one in old]
+    if all(a is b for a, b in zip(old, new)):
+        return value
+    return dict(zip(value, new)) if isinstance(value, dict) else new
 
 
 def install() -> None:
@@ -48,6 +76,9 @@ def install() -> None:
             masked = attempt.masker.secrets(output.without_secrets(message))
             if masked != message and not isinstance(record.msg, dict):
                 record.msg, record.args = masked, ()
+        if output.with_secrets:
+            with contextlib.suppress(Exception):
+                _mask_attributes(record)
         texts: list[tuple[logging.LogRecord, str]] = []
         token = output.formatted.set(texts)
         try:
