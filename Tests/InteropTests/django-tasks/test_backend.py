@@ -167,12 +167,21 @@ class Backend(Case):
         self.assertEqual([one.exception_class for one in result.errors], [TypeError])
 
     def test_a_cancellation_or_a_timeout_stops_a_coroutine(self):
+        ends = []
+
+        def record(task_result, **_):
+            if task_result.task.func is endless.func:
+                ends.append((task_result.status, task_result.errors[-1].exception_class))
+
+        signals.task_finished.connect(record)
+        self.addCleanup(signals.task_finished.disconnect, record)
         [execution] = self.executions(endless.enqueue())
         self.assertTrue(started.wait(60))
         self.client.cancel(execution.id)
         self.assertTrue(cancelled.wait(60))
-        result = endless.get_result(self.client.enqueue(execution.job, retries=0, timeout=1))
+        result = endless.get_result(self.client.enqueue(execution.job, retries=1, timeout=1))
         self.assertIs(self.finished(result).errors[-1].exception_class, TimeoutError)
+        self.assertEqual(ends, [("FAILED", Exception), ("FAILED", TimeoutError)])
 
     def test_only_committed_tasks_are_sent(self):
         with transaction.atomic():

@@ -18,6 +18,7 @@ from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 from django.utils.json import normalize_json
 
+from .. import api
 from .._context import Context
 from .._values import encode, sendable
 from . import _results as results
@@ -50,8 +51,7 @@ def run(task: Task[..., Any], context: Context) -> Any:
             _wait_for_deploy(context)
         text, is_whole = _describe(error, context)
         result.errors.append(results.error_of(text))
-        if context.is_last_attempt or "final" in context._retry:
-            _finish(result, context, TaskResultStatus.FAILED)
+        _finish(result, context, TaskResultStatus.FAILED)
         raise TaskFailed(text) from (None if is_whole else error)
     else:
         results.update(result, _return_value=value)
@@ -127,8 +127,22 @@ async def _cancellable(call: Callable[[], Awaitable[Any]], context: Context) -> 
 
 
 def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:
-    # In these cases, the cluster ignores what the function has returned or raised.
-    if context.signal.is_set() or context._retry.keys() & {"snooze", "hold"}:
+    """Sends `task_finished` unless another attempt follows."""
+    if context.signal.is_set():
+        # The cluster receives the reason for the stop, and not what the function returned or raised.
+        stop = (context._attempt.stop or api.WorkRequest()).fail
+        cls = TimeoutError if stop.outcome == api.Attempt.TIMEOUT else Exception
+        has_failed = stop.outcome in (api.Attempt.TIMEOUT, api.Attempt.FAILED)
+        if stop.outcome != api.Attempt.CANCELLED and not (has_failed and context.is_last_attempt):
+            return
+        if status == TaskResultStatus.FAILED:
+            result.errors.pop()
+        result.errors.append(results.error_of(stop.error, cls))
+        status = TaskResultStatus.FAILED
+    elif context._retry.keys() & {"snooze", "hold"} or (
+        status == TaskResultStatus.FAILED
+        and not (context.is_last_attempt or "final" in context._retry)
+    ):
         return
     results.update(result, status=status, finished_at=timezone.now())
     task_finished.send_robust(type(result.task.get_backend()), task_result=result)
