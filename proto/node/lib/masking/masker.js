@@ -1,5 +1,5 @@
 "use strict";
-// Masks secrets and credentials in a handler's output. See docs/guides/secrets.md#masking.
+// Masks secrets and credentials in a handler's output. See docs/guides/masking.md.
 /** @import { MaskingPolicyInput } from "../../api" */
 const { parse, stringify } = require("../json");
 const commands = require("./commands");

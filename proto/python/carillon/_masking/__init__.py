@@ -1,4 +1,4 @@
-"""Masks secrets and credentials in a handler's output. See docs/guides/secrets.md#masking."""
+"""Masks secrets and credentials in a handler's output. See docs/guides/masking.md."""
 
 from __future__ import annotations
 
