@@ -1,4 +1,4 @@
-"""The programs in docs/guides/consumers.md, taken from the page and run as a reader would."""
+"""The programs in docs/reference/consumer-api.md, run as a reader would."""
 
 import json
 import os
@@ -14,7 +14,7 @@ from test_life import CLUSTER, ENDPOINTS, Node, key, name
 
 from carillon.v1 import cluster_pb2, consumers_pb2, consumers_pb2_grpc, events_pb2
 
-PAGE = (ROOT / "docs/guides/consumers.md").read_text()
+PAGE = (ROOT / "docs/reference/consumer-api.md").read_text()
 COMMON, FETCH, STREAM = re.findall(r"^```python\n(.*?)^```$", PAGE, re.M | re.S)
 KEYS = [f"vm-{number}" for number in range(5)]
 setUpModule = CLUSTER.start

@@ -14,7 +14,7 @@ watched_paths=(
   'commands: 'Tests/5-Programs/ProcessTests
   'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
-  'py-library: 'docs/guides/python-jobs.md
+  'py-library: 'docs/guides/python-{jobs,workers}.md
   'node: '{proto/node,docs/guides/node.md,Tests/InteropTests/library/test_node.py}
   'django: '{proto/python,docs/guides/django.md,Tests/InteropTests/django-tasks}
   'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}

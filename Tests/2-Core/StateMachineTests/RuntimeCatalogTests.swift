@@ -95,7 +95,7 @@ import Units
   }
 
   @Test func manualHasARowForEachEvent() throws {
-    let page = URL(filePath: Repository.path("docs/guides/events.md"))
+    let page = URL(filePath: Repository.path("docs/reference/system-events.md"))
     let lines = Set(try String(contentsOf: page, encoding: .utf8).components(separatedBy: "\n"))
     #expect(RuntimeCatalog.entries.keys.sorted() == RuntimeEvents.names)
     let rows = RuntimeCatalog.entries.map { name, entry in

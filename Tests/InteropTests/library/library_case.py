@@ -13,9 +13,9 @@ from nodes import BIN, LOCAL_CONFIG, ROOT, Cluster, eventually
 import carillon
 
 
-def guide(page):
-    """Returns a guide's code blocks, keyed by the comment in their first line."""
-    text = (ROOT / f"docs/guides/{page}.md").read_text()
+def guide(*pages):
+    """Returns the guides' code blocks, keyed by the comment in their first line."""
+    text = "".join((ROOT / f"docs/guides/{page}.md").read_text() for page in pages)
     return dict(re.findall(r"(?s)```\w+\n(?:#|//) (\S+)\n(.*?)```", text))
 
 

@@ -38,7 +38,8 @@ class Application(Case):
         methods = {"Job": "apply_job", "EnqueueRequest": "enqueue", "EventDraft": "publish"}
         calls = [f"client.{methods[m]}('a', {name}=None)\n" for m in ALIASES for name in ALIASES[m]]
         self.write({"mistakes.py": MISTAKES + "".join(calls)})
-        self.write({name: text for name, text in guide("python").items() if name != "worker.py"})
+        programs = guide("python", "python-workers")
+        self.write({name: text for name, text in programs.items() if name != "worker.py"})
         env = {"PATH": os.environ["PATH"], "PYTHONPATH": str(ROOT / "proto/python")}
         run(sys.executable, "-m", "mypy", "--strict", ".", cwd=self.folder, env=env)
         run(sys.executable, "-B", "-m", "unittest", "test_shop", cwd=self.folder, env=env)

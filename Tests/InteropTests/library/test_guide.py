@@ -1,4 +1,4 @@
-"""The programs of docs/guides/python.md, with the library as pip installs it."""
+"""The programs of the Python guides, with the library as pip installs it."""
 
 import re
 import shutil
@@ -33,7 +33,7 @@ class Guide(Case):
         env = self.install(*self.folder.glob("carillon-*.whl"))
         programs = {
             name: text.replace("127.0.0.1:7601", self.cluster.addresses[0])
-            for name, text in guide("python").items()
+            for name, text in guide("python", "python-workers").items()
             if name.endswith(".py")
         }
         worker = self.spawn(sys.executable, "-c", programs.pop("worker.py"), env=env)

@@ -124,9 +124,7 @@ class Webhooks(NoticeCase):
 
     def test_the_stock_library_and_the_manuals_receiver_verify(self):
         blocks = dict(
-            re.findall(
-                r"```(\w+)\n(.*?)```", (ROOT / "docs/guides/notifications.md").read_text(), re.S
-            )
+            re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/guides/channels.md").read_text(), re.S)
         )
         secret, key = (
             "whsec_" + base64.b64encode(os.urandom(32)).decode(),

@@ -1,4 +1,4 @@
-"""Runs the Alertmanager example of docs/guides/events.md, with access control on."""
+"""Runs the Alertmanager example of docs/guides/webhooks.md, with access control on."""
 
 import contextlib
 import os
@@ -11,7 +11,7 @@ from nodes import BIN, ROOT, Cluster, eventually, free_port
 from rest_api import API
 
 HOOK = "/modules/oncall/hooks/alerts"
-SECTIONS = (ROOT / "docs/guides/events.md").read_text().split("\n### ")
+SECTIONS = (ROOT / "docs/guides/webhooks.md").read_text().split("\n## ")
 (EXAMPLE,) = (text for text in SECTIONS if text.startswith("Example: a job for each Alertmanager"))
 #: Maps each language to the example's code block in that language.
 PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", EXAMPLE, re.DOTALL))

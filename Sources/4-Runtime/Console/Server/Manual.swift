@@ -19,7 +19,7 @@ final class Manual: Sendable {
     "jobs": "docs/guides/jobs.md", "executions": "docs/guides/executions.md",
     "operations": "docs/guides/executions.md", "schedules": "docs/guides/schedules.md",
     "calendars": "docs/guides/calendars.md", "events": "docs/guides/events.md",
-    "event-types": "docs/guides/events.md", "consumers": "docs/guides/consumers.md",
+    "event-types": "docs/guides/event-types.md", "consumers": "docs/guides/consumers.md",
     "incidents": "docs/guides/incidents.md", "silences": "docs/guides/incidents.md",
     "notices/channels": "docs/guides/channels.md", "notices": "docs/guides/notifications.md",
     "queues": "docs/guides/concurrency.md", "pools": "docs/guides/concurrency.md",

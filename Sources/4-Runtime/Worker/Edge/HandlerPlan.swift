@@ -4,7 +4,7 @@ import Sandbox
 import Units
 
 /// Turns a lease into the program, environment and files that the supervisor starts (see
-/// `docs/guides/handlers.md`).
+/// `docs/reference/handler-interface.md`).
 struct HandlerPlan: Sendable {
   var lease: Lease
   var grant: Grant

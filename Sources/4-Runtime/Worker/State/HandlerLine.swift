@@ -3,7 +3,7 @@ import Messages
 import Units
 
 /// One JSON object from descriptor 4, validated by the cluster's rules (see
-/// `docs/guides/handlers.md`).
+/// `docs/reference/handler-interface.md`).
 enum HandlerLine: Hashable, Sendable {
   case event(EmittedEvent)
   case progress(Progress)
