@@ -4,12 +4,14 @@ import Units
 /// The part of a form that asks for a job's payload: a field for each parameter if that is possible,
 /// and otherwise one field for JSON.
 struct PayloadInput: Sendable {
-  private let bySchema: PayloadFields?
-  private let passwords: Passwords
+  private var bySchema: PayloadFields?
+  private var passwords = Passwords()
   /// The fields. There are none if the stored payload is too large or binary.
-  let fields: [Field]
+  private(set) var fields = [Field("payload", "Payload")]
   /// The link to the other way of entering the payload.
-  let link: HTML?
+  private(set) var link: HTML?
+
+  init() {}
 
   /// - Parameter stored: the payload to edit, or nil for a new run.
   init(schema: Bytes, stored: Bytes? = nil, passwords: Passwords? = nil, _ visit: RequestContext) {

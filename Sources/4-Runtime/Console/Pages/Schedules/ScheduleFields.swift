@@ -79,7 +79,7 @@ struct ScheduleFields: Sendable {
   }
 
   let base: Schedule
-  let input: PayloadInput
+  var input = PayloadInput()
 
   /// The rows of the form, without the fields whose values would not survive a round trip through a
   /// browser.
