@@ -38,7 +38,7 @@ import Units
   }
 
   /// Checks what still works at each level when all three disks are full, as the table in
-  /// `docs/operate/backup-and-recovery.md` describes it.
+  /// `docs/operate/disks.md` describes it.
   @Test(arguments: [DiskLevel.low, .critical])
   func onlyCallsThatFreeSpaceWorkWhileAllDisksAreFull(_ level: DiskLevel) throws {
     let cluster = FaultFreeCluster()

@@ -15,7 +15,7 @@ import Units
 extension ProcessTests {
   @Suite struct CertificatePageTests {
     @Test func commandsOfThePageSucceed() async throws {
-      let page = try ManualPage("operate/certificates")
+      let page = try ManualPage("operate/certificates", "operate/tls-migration")
       #expect(page.blocks.count == 10)
       let directory = try TemporaryDirectory()
       let parts = try await page.run(in: directory.path, ports: 3, within: .seconds(150))

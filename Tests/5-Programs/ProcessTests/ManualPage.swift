@@ -9,10 +9,12 @@ import Testing
 struct ManualPage {
   let text: String
 
-  /// - Parameter name: The page's path below `docs/`, without the extension, such as `operate/nodes`.
-  init(_ name: String) throws {
-    let page = URL(filePath: Repository.path("docs/\(name).md"))
-    text = try String(contentsOf: page, encoding: .utf8)
+  /// - Parameter names: The page's path below `docs/`, without the extension, such as `operate/nodes`,
+  ///   followed by the pages that continue its example.
+  init(_ names: String...) throws {
+    text = try names.map {
+      try String(contentsOfFile: Repository.path("docs/\($0).md"), encoding: .utf8)
+    }.joined()
   }
 
   /// The fenced blocks with shell commands.

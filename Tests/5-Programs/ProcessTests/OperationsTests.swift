@@ -9,7 +9,7 @@ import Testing
 extension ProcessTests {
   @Suite(.tags(.withoutLoad)) struct OperationsTests {
     @Test func commandsOfThePageSucceed() async throws {
-      let page = try ManualPage("operate/backup-and-recovery")
+      let page = try ManualPage("operate/backup-and-recovery", "operate/restoring", "operate/disks")
       #expect(page.blocks.count == 9)
       let directory = try TemporaryDirectory()
       let parts = try await page.run(in: directory.path, ports: 3, within: .seconds(120))

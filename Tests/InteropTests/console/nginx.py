@@ -1,4 +1,4 @@
-"""A node behind a real nginx, both configured by the blocks of docs/operate/containers.md."""
+"""A node behind a real nginx, both configured by the blocks of docs/operate/reverse-proxy.md."""
 
 import http.client
 import re
@@ -16,7 +16,7 @@ NODE_PORT, PROXY_PORT = free_port(), free_port()
 
 def from_manual(language, replacements):
     text = re.search(
-        f"(?s)```{language}\n(.*?)```", (ROOT / "docs/operate/containers.md").read_text()
+        f"(?s)```{language}\n(.*?)```", (ROOT / "docs/operate/reverse-proxy.md").read_text()
     )[1]
     for old, new in (replacements | {"ops.example.com": NAME}).items():
         assert old in text, f"the manual's {language} has no {old}"

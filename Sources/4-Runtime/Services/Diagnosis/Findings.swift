@@ -1,7 +1,7 @@
 internal import Messages
 internal import Units
 
-/// The checks of `clusterctl doctor` (docs/operate/monitoring.md#clusterctl-doctor), as pure
+/// The checks of `clusterctl doctor` (docs/operate/doctor.md), as pure
 /// functions of the facts. Each check has at most one finding per node. Findings about the whole
 /// cluster have no node name.
 struct Findings {
