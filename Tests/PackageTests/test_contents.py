@@ -68,7 +68,7 @@ class Contents(unittest.TestCase):
         depends = run("dpkg-deb", "--field", DEB, "Depends")
         for wanted in ["libsnappy", "libyaml-0-2", "tzdata", "libnghttp2-14 (>= 1.52.0-1+deb12u"]:
             self.assertIn(wanted, depends)
-        # Debian 13 has or provides these names too. Look for a new one in each system of docs/start/install.md.
+        # Debian 13 has or provides these names too. Check a new one in each system of docs/start/building.md.
         common = """adduser libarchive13 libbz2-1.0 libc6 libgcc-s1 libgflags2.2 liblz4-1 libnghttp2-14
             libcurl4 libprotobuf-c1 libsnappy1v5 libstdc++6 libxxhash0 libyaml-0-2 libzstd1 tzdata zlib1g"""
         names = {entry.split()[0] for entry in depends.split(",")}
