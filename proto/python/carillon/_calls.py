@@ -5,9 +5,9 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import math
+import os
 import random
 import time
-import uuid
 from collections.abc import Callable, Generator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, Union
 
@@ -25,6 +25,9 @@ if TYPE_CHECKING:
 FIRST_PATIENCE = 2.0
 #: Outages shorter than this many seconds, such as an election, are not logged.
 QUIET_OUTAGE = 2.0
+#: Seconds between looks at a response's trailers, which name the leader. Reading them makes a call
+#: more expensive, and a former leader forwards calls in the meantime.
+_LEADER_INTERVAL = 0.05
 
 
 class Send(NamedTuple):
@@ -32,6 +35,8 @@ class Send(NamedTuple):
     body: bytes
     timeout: float
     metadata: tuple[tuple[str, str], ...]
+    #: If false, the response's bytes may stand in for a successful call.
+    needs_trailers: bool
 
 
 T = TypeVar("T")
@@ -95,21 +100,32 @@ def retried(
             )
         keys = (("idempotency-key", key),)
     elif method.needs_key:
-        keys = (("idempotency-key", uuid.uuid4().hex), ("idempotency-ttl", f"{int(timeout) + 60}s"))
+        keys = (
+            ("idempotency-key", os.urandom(16).hex()),
+            ("idempotency-ttl", f"{int(timeout) + 60}s"),
+        )
     start, pause, has_warned = time.monotonic(), 0.02, False
     may_omit_key = key is None and method.needs_key
     while True:
         address = nodes.preferred
-        left = start + timeout - time.monotonic()
+        now = time.monotonic()
         call = yield Send(
-            nodes.channel(address).unary_unary(method.path),
+            nodes.stub(address, method.path),
             body,
-            min(patience, left),
+            min(patience, start + timeout - now),
             keys + headers + nodes.metadata(),
+            now >= nodes.leader_check_time,
         )
-        if call.code() == grpc.StatusCode.OK:
+        if not isinstance(call, bytes) and call.code() == grpc.StatusCode.OK:
             nodes.members.follow(trailers(call).get("carillon-leader", ""))
-            return method.response.FromString(call.result())
+            nodes.leader_check_time = now + _LEADER_INTERVAL
+            call = call.result()
+        if isinstance(call, bytes):
+            response = method.response.FromString(call)
+            if method.has_warnings:
+                for warning in getattr(response, "warnings", ()):
+                    nodes.warn(warning)
+            return response
         error = error_of_call(call)
         if error.is_outage:
             nodes.avoid(address, error)
@@ -156,7 +172,10 @@ def run(steps: Steps[T]) -> T:
             return value
         if isinstance(step, Send):
             try:
-                _, call = step.stub.with_call(step.body, step.timeout, step.metadata)
+                if step.needs_trailers:
+                    _, call = step.stub.with_call(step.body, step.timeout, step.metadata)
+                else:
+                    call = step.stub(step.body, step.timeout, step.metadata)
             except grpc.RpcError as failed:
                 call = failed.with_traceback(None)
         else:

@@ -2,8 +2,10 @@ from __future__ import annotations
 
 import base64
 import re
+import threading
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, Generic
 from uuid import UUID
 
@@ -103,18 +105,26 @@ class Context(Generic[Payload, Config]):
         self.max_attempts = lease.max_attempts
         #: Whether no retry is left if this attempt fails. Snoozed and lost attempts use no retry, so
         #: `attempt` can exceed `max_attempts`.
-        self.is_last_attempt = lease.attempt - lease.uncounted_attempts >= lease.max_attempts
+        self.is_last_attempt = self.attempt - lease.uncounted_attempts >= self.max_attempts
         #: The error of the previous attempt, or "" if there is none.
         self.last_error = lease.last_error
         #: The W3C trace context, or "" if there is none.
         self.traceparent = lease.trace.traceparent
-        #: The execution's labels.
-        self.labels = dict(lease.labels)
         #: The fencing token.
-        self.token = lease.token
-        #: A `threading.Event` that is set when the handler should stop: on cancellation, on a
-        #: timeout, when the drain time runs out, or when the lease is lost.
-        self.signal = attempt.signal
+        self.token = attempt.token
+
+    @cached_property
+    def signal(self) -> threading.Event:
+        """Is set when the handler should stop.
+
+        That happens on cancellation, on a timeout, when the drain time runs out, or when the lease is lost.
+        """
+        return self._attempt.signal
+
+    @cached_property
+    def labels(self) -> dict[str, str]:
+        """The execution's labels."""
+        return dict(self._attempt.lease.labels)
 
     @property
     def due(self) -> datetime:

@@ -161,6 +161,8 @@ class _Call:
     def future(self, body: bytes, timeout: float, metadata: Iterable[tuple[str, str]]) -> _Call:
         return _Call(self.cluster, self.path, body, dict(metadata).get("idempotency-key"))
 
+    __call__ = future
+
     def with_call(self, *arguments: Any) -> tuple[None, _Call]:
         return None, self.future(*arguments)
 

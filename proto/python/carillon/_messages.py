@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import difflib
+import functools
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
@@ -58,8 +59,25 @@ _MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretRefer
 
 def build(cls: type[Request], fields: Mapping[str, Any]) -> Request:
     message = cls()
-    _fill(message, fields, "")
+    strings, others = _string_fields(cls), {}
+    for name, value in fields.items():
+        # Most options are names and keys, which need no conversion and cannot be rejected.
+        if name in strings and type(value) is str and value.isascii():
+            setattr(message, name, value)
+        else:
+            others[name] = value
+    if others:
+        _fill(message, others, "")
     return message
+
+
+@functools.cache
+def _string_fields(cls: Any) -> frozenset[str]:
+    empty, aliases = cls(), ALIASES.get(cls.DESCRIPTOR.name, {})
+    names = (field.name for field in cls.DESCRIPTOR.fields if not field.containing_oneof)
+    return frozenset(
+        name for name in names if name not in aliases and isinstance(getattr(empty, name), str)
+    )
 
 
 def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:

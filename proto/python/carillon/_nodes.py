@@ -9,13 +9,16 @@ import threading
 import time
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any, TypedDict
+from typing import TYPE_CHECKING, Any, TypedDict
 
 import grpc
 
 from ._errors import Error
 from ._members import Members, is_address, is_loopback
 from ._watch import Watch
+
+if TYPE_CHECKING:
+    Stub = grpc.UnaryUnaryMultiCallable[bytes, bytes]
 
 logger = logging.getLogger("carillon")
 _OPTIONS = [
@@ -41,6 +44,8 @@ class Nodes:
             raise TypeError(f"unexpected keyword argument {name!r}")
         self.addresses = _addresses(endpoints or os.environ.get("CARILLON_ENDPOINTS", ""))
         self.members = Members(self.addresses)
+        #: From this monotonic time on, the next response is checked for a new leader.
+        self.leader_check_time = 0.0
         self._watch: Watch | None = None
         self._files = (
             given.get("authority") or os.environ.get("CARILLON_TLS_AUTHORITY"),
@@ -66,6 +71,7 @@ class Nodes:
             )
         self.members.is_local_only = bool(self._token or self._token_file) and not self._tls
         self._channels: dict[str, grpc.Channel] = {}
+        self._stubs: dict[str, tuple[grpc.Channel, Stub]] = {}
         self._lock = threading.RLock()  # A signal handler may close the client.
         self.users: set[Any] = set()
         self._is_closed = False
@@ -104,7 +110,16 @@ class Nodes:
                 known = self.members.states
                 self._channels = {key: one for key, one in self._channels.items() if key in known}
                 self._channels[address] = self.connect(address)
+                self._stubs.clear()
             return self._channels[address]
+
+    def stub(self, address: str, path: str) -> Stub:
+        """Returns the callable for a unary method, which is reused while its channel stays the same."""
+        with self._lock:
+            channel, known = self.channel(address), self._stubs.get(path)
+            if known is None or known[0] is not channel:
+                known = self._stubs[path] = channel, channel.unary_unary(path)
+            return known[1]
 
     def connect(self, address: str) -> grpc.Channel:
         try:
@@ -124,11 +139,13 @@ class Nodes:
 
     def avoid(self, address: str, error: Error) -> None:
         self.members.avoid(address)
+        self.leader_check_time = 0.0
         with self._lock:
             # A new channel drops the dead connection, resets grpcio's backoff, and picks up renewed
             # certificates. The old channel closes after its last call.
             if not error.reason:
                 self._channels.pop(address, None)
+                self._stubs.clear()
                 if self._watch:
                     self._watch.recheck(address)
 

@@ -5,10 +5,11 @@ from __future__ import annotations
 import json
 import math
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from copy import deepcopy
 from dataclasses import replace
 from datetime import datetime, timedelta, timezone
+from functools import partial
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
@@ -54,11 +55,7 @@ def call(
     headers = _traces.metadata(traceparent)
     if key is not None:
         headers += self._ttl_header(idempotency_ttl)
-    response = yield from retried(self._nodes, method, request, timeout, key, headers=headers)
-    if method.needs_key:
-        for warning in getattr(response, "warnings", ()):
-            self._nodes.warn(warning)
-    return response
+    return retried(self._nodes, method, request, timeout, key, headers=headers)
 
 
 def enqueue(
@@ -73,17 +70,12 @@ def enqueue(
     **options: Unpack[EnqueueOptions],
 ) -> Steps[str]:
     """Enqueues an execution of the job, and returns its ID."""
-    submission = yield from submit(
-        self,
-        job,
-        payload,
-        idempotency_key=idempotency_key,
-        idempotency_ttl=idempotency_ttl,
-        traceparent=traceparent,
-        call_timeout=call_timeout,
-        **options,
+    request = with_payload(api.EnqueueRequest, payload, {"job": job, **options})
+    method, parts = api.ExecutionService.Enqueue, [(request, payload)]
+    answer = yield from _send(
+        self, method, request, parts, idempotency_key, idempotency_ttl, traceparent, call_timeout
     )
-    return submission.execution
+    return answer.execution
 
 
 def submit(
@@ -224,24 +216,28 @@ def _send(
     traceparent: str | None,
     timeout: Seconds | None,
 ) -> Steps[Response]:
-    """Sends a request. `parts` are its messages that have a payload, each with the payload's value.
-
-    The cluster compares the bytes of requests that have the same key, so their members are sorted.
-    """
-
-    def send(one: Request) -> Steps[Response]:
-        return call(
-            self,
-            method,
-            one,
-            idempotency_key=key,
-            idempotency_ttl=ttl,
-            traceparent=traceparent,
-            call_timeout=timeout,
-        )
-
+    """Sends a request. `parts` are its messages that have a payload, each with the payload's value."""
     if key is None:
-        return (yield from send(request))
+        headers = _traces.metadata(traceparent)
+        return retried(self._nodes, method, request, self._seconds(timeout), headers=headers)
+    send = partial(
+        call,
+        self,
+        method,
+        idempotency_key=key,
+        idempotency_ttl=ttl,
+        traceparent=traceparent,
+        call_timeout=timeout,
+    )
+    return _send_sorted(send, request, parts)
+
+
+def _send_sorted(
+    send: Callable[[Request], Steps[Response]],
+    request: Request,
+    parts: Iterable[tuple[api.EnqueueRequest | api.EventDraft, Any]],
+) -> Steps[Response]:
+    """The cluster compares the bytes of requests that have the same key, so their members are sorted."""
     unsorted = deepcopy(request)
     for part, value in parts:
         if part.payload and not isinstance(value, bytes):

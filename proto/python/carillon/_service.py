@@ -135,15 +135,21 @@ class Service(abc.ABC, Generic[Argument]):
         finish: Callable[[Any], T],
     ) -> T:
         """Calls the handler, and `finish` with its result, inside the hooks."""
+
+        def call() -> T:
+            value = function(argument)
+            if value is not None and inspect.isawaitable(value):
+                value = wait(self._await(value, argument) if self._async_hooks else value)
+            return finish(value)
+
+        if not self._hooks:
+            return call()
         failure: BaseException | None = None
         with contextlib.ExitStack() as hooks:
             for hook in self._hooks:
                 hooks.enter_context(hook(argument))
             try:
-                value = function(argument)
-                if value is not None and inspect.isawaitable(value):
-                    value = wait(self._await(value, argument) if self._async_hooks else value)
-                return finish(value)
+                return call()
             except BaseException as error:
                 failure = error
                 raise

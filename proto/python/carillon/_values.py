@@ -23,6 +23,7 @@ else:
 
 #: A duration: a number of seconds, or a `timedelta`.
 Seconds = Union[float, timedelta]
+_DECODER = json.JSONDecoder()
 
 
 @dataclass(frozen=True)
@@ -96,7 +97,17 @@ def encode(value: Any, what: str) -> bytes:
 def decode(data: bytes, content_type: str, absent: Any = None) -> Any:
     if content_type not in ("", "application/json"):
         return data
-    return json.loads(data) if data else absent
+    if not data:
+        return absent
+    # Compact UTF-8 is the usual form. `json.loads` would first look for other encodings and for spaces.
+    try:
+        text = data.decode()
+        value, end = _DECODER.raw_decode(text)
+        if end == len(text):
+            return value
+    except ValueError:
+        pass
+    return json.loads(data)
 
 
 def sendable(text: str, max_bytes: int) -> str:

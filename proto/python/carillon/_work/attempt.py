@@ -41,11 +41,19 @@ class Attempt:
     late_stop: api.WorkRequest | None = None
     sent_progress: tuple[int, str] | None = None
     seen_activity = 0
+    _signal: threading.Event | None = None
 
     def __init__(self, lease: api.Lease, session: str, now: float) -> None:
         self.lease, self.session, self.token = lease, session, lease.token
         self.start = self.activity_time = now
-        self.signal = threading.Event()
+
+    @property
+    def signal(self) -> threading.Event:
+        """Tells the handler to stop. It is created on first use, because most attempts never need it."""
+        if self._signal is None:
+            with _creating:
+                self._signal = self._signal or threading.Event()
+        return self._signal
 
     @property
     def grace(self) -> float:

@@ -11,6 +11,7 @@ import re
 import sys
 import threading
 import time
+from collections import deque
 from collections.abc import Callable
 
 import grpc
@@ -58,6 +59,8 @@ class Loop:
         self._session = Session(hello, self._start, self._note, max_abandoned)
         self._threads = threads
         self._lock = threading.Lock()
+        self._finished: deque[tuple[Attempt, api.WorkRequest]] = deque()
+        self._reporting = threading.Lock()
         self._stream: Stream | None = None
         self._address = ""
         self._stream_type: type[Stream] = DirectStream
@@ -233,14 +236,21 @@ class Loop:
         except BaseException as error:
             self._failure = error
             return True, self._end
-        has_failed = (attempt.stop or end).fail.outcome in _FAILURES
+        report = attempt.stop or end
+        has_failed = report.HasField("fail") and report.fail.outcome in _FAILURES
         return has_failed, lambda: self._report(attempt, end)
 
     def _report(self, attempt: Attempt, end: api.WorkRequest) -> None:
+        """One thread reports for all others, which start their next attempts instead of waiting."""
+        self._finished.append((attempt, end))
         try:
-            with self._lock:
-                self._session.finished(attempt, end, _now())
-                self._wake()
+            # The check is repeated for an attempt that has finished just before the release.
+            while self._finished and self._reporting.acquire(blocking=False):
+                with self._lock:
+                    while self._finished:
+                        self._session.finished(*self._finished.popleft(), _now())
+                    self._wake()
+                self._reporting.release()
         except BaseException as error:
             self._failure = error
             self._end()

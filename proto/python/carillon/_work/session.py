@@ -366,7 +366,10 @@ class Session:
         if attempt.log:
             attempt.log.close()
         if attempt.token in self.attempts:
-            _report(end).duration.FromMicroseconds(int((now - attempt.start) * 1e6))
+            duration = _report(end).duration
+            duration.seconds, duration.nanos = divmod(
+                int((now - attempt.start) * 1e6) * 1000, 10**9
+            )
             self._advance(attempt)
         else:
             self._busy.discard(attempt)
