@@ -2,9 +2,11 @@
 
 import asyncio
 import contextlib
+import gc
 import queue
 import threading
 import unittest
+import weakref
 from dataclasses import replace
 from unittest import mock
 
@@ -23,10 +25,18 @@ class ThreadState(unittest.TestCase):
         self.addCleanup(threads.close)
         first, second = (Attempt(api.Lease(), "", 0) for _ in range(2))
         end = first.failure(outcome, "") if outcome else api.WorkRequest(complete={})
-        loop = Loop(None, api.Hello(), lambda _: end, None, threads, 0)
+        used = []
+        loop = Loop(
+            None,
+            api.Hello(),
+            lambda _: used.append(threading.current_thread()) or end,
+            None,
+            threads,
+            0,
+        )
 
         def report(attempt, end):
-            seen.put(threading.current_thread())
+            seen.put(used.pop())
             if attempt is first:
                 loop._start(second)  # The next lease can arrive this early.
 
@@ -39,6 +49,24 @@ class ThreadState(unittest.TestCase):
             with self.subTest(outcome):
                 self.assertEqual(self.is_reused(outcome), outcome not in ("FAILED", "TIMEOUT"))
                 self.assertTrue(self.is_reused(outcome, keeps=True))
+
+    def test_an_ended_thread_returns_its_connections(self):
+        class Session:
+            def __init__(self, name):
+                weakref.finalize(self, events.put, name)
+
+        def fail():
+            local.taken, local.plain, local.cyclic = "hook", Session("plain"), Session("cyclic")
+            local.cyclic.transaction = local.cyclic
+            gc.collect()  # Python seldom looks at objects that have survived a collection.
+            return True, lambda: events.put("report")
+
+        local, events = threading.local(), queue.SimpleQueue()
+        with self.assertLogs("carillon", "ERROR"):
+            Threads(False, [lambda: events.put(local.taken), lambda: 1 / 0]).start(fail)
+            order = [events.get(timeout=60) for _ in range(4)]
+        order.remove("cyclic")
+        self.assertEqual(order, ["hook", "plain", "report"])
 
     def test_django_closes_its_old_connections_after_each_attempt(self):
         db = mock.Mock()

@@ -129,7 +129,7 @@ class ConsumerRunner(Service[Delivery]):
 
         def read(reader: Reader) -> None:
             # Consumers share no threads, so each holds at most `concurrency` cached connections.
-            threads = Threads(self._keeps_threads)
+            threads = Threads(self._keeps_threads, self._exit_hooks)
             try:
                 for delivery in reader:
                     with self._claim(delivery) as call:

@@ -36,6 +36,7 @@ class Service(abc.ABC, Generic[Argument]):
         self._keeps_threads, self._cancels_tasks = keeps_threads, cancels_tasks
         self._hooks: list[Hook[Argument]] = []
         self._async_hooks: list[AsyncHook[Argument]] = []
+        self._exit_hooks: list[Callable[[], object]] = []
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
         self._running = threading.Lock()
 
@@ -62,6 +63,14 @@ class Service(abc.ABC, Generic[Argument]):
                 "around_async needs an async function that has @contextlib.asynccontextmanager"
             )
         self._async_hooks.append(hook)
+        return hook
+
+    def on_thread_exit(self, hook: Callable[[], T]) -> Callable[[], T]:
+        """Registers a function that a handler's thread calls before it ends, as it does after a failure.
+
+        Use it to return the connection in a `threading.local` to its pool. The last hook runs first.
+        """
+        self._exit_hooks.append(hook)
         return hook
 
     def run(self, concurrency: int = 4) -> None:

@@ -108,7 +108,7 @@ class Worker(Service[Context]):
         if self._captures_output:
             records.install()
         capture = output.captured() if self._captures_output else contextlib.nullcontext()
-        with capture, contextlib.closing(Threads(self._keeps_threads)) as threads:
+        with capture, contextlib.closing(Threads(self._keeps_threads, self._exit_hooks)) as threads:
             Loop(
                 self._nodes, hello, runner.perform, self._stops, threads, self._max_abandoned
             ).run()

@@ -3,22 +3,26 @@
 from __future__ import annotations
 
 import contextvars
+import gc
 import queue
 import sys
 import threading
-from collections.abc import Callable
+import time
+from collections.abc import Callable, Sequence
 
 from .._nodes import logger
 
 #: Calls a handler. Returns whether it has failed, and a function that reports its outcome.
 Work = Callable[[], tuple[bool, Callable[[], None]]]
+#: A finalizer may hang on a broken connection, which must not hold back the report.
+_MAX_EXIT_SECONDS = 1
 
 
 class Threads:
     """Ends a failed handler's thread, which may hold a broken connection, unless `keeps` is set."""
 
-    def __init__(self, keeps: bool) -> None:
-        self._keeps = keeps
+    def __init__(self, keeps: bool, exit_hooks: Sequence[Callable[[], object]] = ()) -> None:
+        self._keeps, self._exit_hooks = keeps, exit_hooks
         self._ready: queue.SimpleQueue[Work | None] = queue.SimpleQueue()
         #: Has one item for each thread that waits for work.
         self._idle: list[None] = []
@@ -37,17 +41,65 @@ class Threads:
     def _serve(self) -> None:
         while work := self._ready.get():
             has_failed, report = contextvars.Context().run(work)
-            ends = has_failed and not self._keeps
-            _close_django_connections(only_old=not ends)
-            if ends:
-                return report()
+            if has_failed and not self._keeps:
+                self._release_state()
+                return _report_after_exit(report)
+            _close_django_connections(only_old=True)
             # The report frees a slot. Its next work must find this thread idle, because an
             # additional thread could take more connections than the program's pool has.
             self._idle.append(None)
             report()
             del work, report  # An idle thread keeps no payload or secret.
         self.close()
+        self._release_state()
+
+    def _release_state(self) -> None:
+        for hook in reversed(self._exit_hooks):
+            try:
+                hook()
+            except BaseException:  # The attempt must be reported even after `sys.exit`.
+                logger.exception("a hook of on_thread_exit has failed")
         _close_django_connections(only_old=False)
+
+
+class _Collector:
+    """Frees the reference cycles of ended threads, such as a session that holds a pooled connection.
+
+    Python collects them only after many allocations, which never come while handlers wait for the pool.
+    """
+
+    #: The pause after a collection, as a multiple of its CPU time.
+    _PAUSE_FACTOR = 20
+
+    def __init__(self) -> None:
+        self._waiting, self._collecting = threading.Lock(), threading.Lock()
+
+    def collect(self) -> None:
+        """Returns at once if another thread is already waiting to collect."""
+        if gc.isenabled() and self._waiting.acquire(blocking=False):
+            with self._collecting:
+                self._waiting.release()
+                start = time.thread_time()
+                gc.collect()
+                time.sleep((time.thread_time() - start) * self._PAUSE_FACTOR)
+
+
+_collector = _Collector()
+
+
+def _report_after_exit(report: Callable[[], None]) -> None:
+    """Keeps the slot until this thread's locals are freed, because its successor needs their connection."""
+    ending = threading.current_thread()
+
+    def finish() -> None:
+        ending.join(_MAX_EXIT_SECONDS)
+        report()
+        _collector.collect()
+
+    try:
+        threading.Thread(target=finish, name="carillon_cleanup", daemon=True).start()
+    except RuntimeError:  # The host has no more threads.
+        report()
 
 
 def _close_django_connections(only_old: bool) -> None:
