@@ -2,6 +2,7 @@ import base64
 import contextlib
 import io
 import json
+import logging.handlers
 import random
 import re
 import subprocess
@@ -13,8 +14,8 @@ from urllib.parse import quote_plus
 from nodes import ROOT
 
 from carillon import api
-from carillon._masking import Masker, markers, rules
-from carillon._work import output
+from carillon._masking import Masker, emoji, markers, rules
+from carillon._work import output, records
 
 
 def masker(*secrets, **policy):
@@ -33,6 +34,30 @@ class Masking(unittest.TestCase):
         with contextlib.redirect_stdout(io.StringIO()) as printed, output.captured():
             print("it is hunter22")
         self.assertEqual(printed.getvalue(), "it is ***\n")
+
+    def test_secrets_are_masked_in_a_record_that_is_not_formatted(self):
+        running = {mock.Mock(masker=masker("hunter22")): frozenset([b"hunter22"])}
+        self.enterContext(mock.patch.dict(output.with_secrets, running))
+        records.install()
+        logger, kept = logging.Logger("kept"), logging.handlers.BufferingHandler(9)
+        logger.addHandler(kept)
+        error, harmless, login = OSError("no login"), OSError(), {"as": ["hunter22", 1]}
+        error.__cause__, login["cycle"] = ValueError("hunter22"), login
+        logger.error({"key": b"hunter22"}, exc_info=error, extra={"login": login})
+        logger.error("%d", 1, exc_info=harmless, extra={"ids": {1}})
+        masked, plain = kept.buffer
+        self.assertNotIn("hunter22", repr(vars(masked)))
+        self.assertRegex(str(masked.exc_info[1]), r"(?s)ValueError: \*\*\*.*OSError: no login")
+        self.assertEqual((masked.login["as"], login["as"]), (["***", 1], ["hunter22", 1]))
+        self.assertEqual((plain.args, plain.exc_info[1], plain.ids), ((1,), harmless, {1}))
+
+    def test_the_emoji_properties_are_those_of_the_cluster(self):
+        source = (
+            ROOT / "Sources/2-Core/JSONSchema/Patterns/ScalarSet+Properties.swift"
+        ).read_text()
+        ranges = re.findall(r"0x(\w+)\.\.\.0x(\w+)", source)
+        wanted = [low if low == high else f"{low}-{high}" for low, high in ranges]
+        self.assertEqual(" ".join(emoji.PROPERTIES.values()).split(), wanted)
 
     def test_the_cases_of_the_nodes_own_worker(self):
         source = (ROOT / "Tests/2-Core/MaskingTests/PatternTests.swift").read_text()

@@ -7,8 +7,10 @@ the program's handlers write. It would also disable `basicConfig`, and `dictConf
 from __future__ import annotations
 
 import contextlib
+import dataclasses
 import logging
 import threading
+from collections.abc import Callable
 from contextvars import ContextVar
 from typing import Any
 
@@ -19,34 +21,17 @@ _FORMATTER = logging.Formatter(logging.BASIC_FORMAT)
 #: The last record that was copied, because several of the program's handlers may receive it.
 _copied: ContextVar[logging.LogRecord | None] = ContextVar("carillon_copied", default=None)
 _installed = threading.Lock()
-#: The attributes that `logging` sets itself. The message and the exception are masked separately.
-_STANDARD = vars(logging.LogRecord("", 0, "", 0, "", (), None)).keys() - {"exc_text", "stack_info"}
-_MAX_DEPTH = 6
+#: The attributes of a record that `logging` sets itself, and that hold none of the program's data.
+_OWN_ATTRIBUTES = vars(logging.LogRecord("", 0, "", 0, "", (), None)).keys() - {
+    "msg",
+    "args",
+    "exc_text",
+    "stack_info",
+}
 
 
-def _mask_attributes(record: logging.LogRecord) -> None:
-    if record.exc_info:
-        text = _FORMATTER.formatException(record.exc_info)
-        # The program may still need the exception itself, so the record gets its text instead.
-        if output.without_secrets(text) != text:
-            record.exc_info, record.exc_text = None, text
-    for name, value in vars(record).items():
-        if name not in _STANDARD or (name == "msg" and isinstance(value, dict)):
-            setattr(record, name, _masked(value, _MAX_DEPTH))
-
-
-def _masked(value: Any, depth: int) -> Any:
-    """Returns a masked copy, or the value itself if it contains no secret."""
-    if isinstance(value, (str, BaseException)):
-        text = output.without_secrets(str(value))
-        return value if text == str(value) else text
-    if not depth or not isinstance(value, (dict, list, tuple, set)):
-        return value
-    old = list(value.values() if isinstance(value, dict) else value)
-    new = [_masked(one, depth - 1) for one in old]
-    if all(a is b for a, b in zip(old, new)):
-        return value
-    return dict(zip(value, new)) if isinstance(value, dict) else new
+class MaskedError(Exception):
+    """Replaces a logged exception that contains a secret. Its message is the masked traceback."""
 
 
 def install() -> None:
@@ -68,17 +53,15 @@ def install() -> None:
 
     def handle(self: logging.Handler, record: logging.LogRecord) -> Any:
         attempt = output.current.get()
-        if attempt is None or output.formatted.get() is not None:
+        if output.formatted.get() is not None:
             return original_handle(self, record)
-        # Some handlers send or keep the record without formatting it. `logging` reports a bad record.
-        with contextlib.suppress(Exception):
-            message = record.getMessage()
-            masked = attempt.masker.secrets(output.without_secrets(message))
-            if masked != message and not isinstance(record.msg, dict):
-                record.msg, record.args = masked, ()
-        if output.with_secrets:
-            with contextlib.suppress(Exception):
-                _mask_attributes(record)
+        # A task may outlive its attempt, which is then no longer among those with secrets.
+        if attempt is not None and attempt.lease.secrets:
+            _mask_record(record, lambda text: attempt.masker.secrets(output.without_secrets(text)))
+        elif output.with_secrets:
+            _mask_record(record, output.without_secrets)
+        if attempt is None:
+            return original_handle(self, record)
         texts: list[tuple[logging.LogRecord, str]] = []
         token = output.formatted.set(texts)
         try:
@@ -97,3 +80,46 @@ def install() -> None:
 
     logging.Handler.handle = handle  # type: ignore[method-assign]
     logging.Handler.format = format  # type: ignore[method-assign]
+
+
+def _mask_record(record: logging.LogRecord, mask: Callable[[str], str]) -> None:
+    """Masks the record itself, because some handlers send or keep it without formatting it."""
+    # `logging` reports a bad record, whose other parts must still be masked.
+    with contextlib.suppress(Exception):
+        message = record.getMessage()
+        if (masked := mask(message)) != message and not isinstance(record.msg, dict):
+            record.msg, record.args = masked, ()
+    with contextlib.suppress(Exception):
+        trace = _FORMATTER.formatException(record.exc_info) if record.exc_info else ""
+        if (masked := mask(trace)) != trace:
+            record.exc_info, record.exc_text = (MaskedError, MaskedError(masked), None), masked
+    for name in vars(record).keys() - _OWN_ATTRIBUTES:
+        with contextlib.suppress(Exception):
+            setattr(record, name, _masked(getattr(record, name), mask, {}))
+
+
+def _masked(value: Any, mask: Callable[[str], str], seen: dict[int, tuple[Any, Any]]) -> Any:
+    """Returns a masked copy if the value has a secret, and otherwise the value itself.
+
+    Objects of other types are not examined, because printing one may run a database query.
+    """
+    if isinstance(value, (str, bytes, BaseException)):
+        text = value if isinstance(value, str) else str(value)
+        return value if (masked := mask(text)) == text else masked
+    if id(value) in seen:
+        return seen[id(value)][1]
+    kind: Callable[[list[Any]], Any] = dict
+    if isinstance(value, dict):
+        parts = list(value.items())
+    elif dataclasses.is_dataclass(type(value)):
+        parts = [(one.name, getattr(value, one.name, None)) for one in dataclasses.fields(value)]
+    elif isinstance(value, (list, tuple, set, frozenset)):
+        parts, kind = list(value), list if isinstance(value, list) else tuple
+    else:
+        return value
+    # This entry cuts a cycle, through which a copy would lead back to the secret.
+    seen[id(value)] = value, "..."
+    copies = [_masked(part, mask, seen) for part in parts]
+    is_same = all(copy is part for copy, part in zip(copies, parts))
+    seen[id(value)] = value, value if is_same else kind(copies)
+    return seen[id(value)][1]
