@@ -1,11 +1,12 @@
 """Jobs that code declares, and what an apply keeps of an operator's changes."""
 
 import sys
+from unittest import mock
 
 from library_case import Case, guide, run
 
 import carillon
-from carillon import api
+from carillon import _definitions, api
 
 Change = api.ApplyJobsResponse.Item.Change
 
@@ -27,6 +28,35 @@ class Declared(Case):
 
     def ctl(self, line):
         self.cluster.ctl(*line.split())
+
+    def editing(self, *edits):
+        """Makes each edit, which is a list of commands, just before one call of ApplyJobs."""
+        call, edits = _definitions.call, iter(edits)
+
+        def late(client, method, *arguments, **options):
+            for line in next(edits, ()) if method == api.JobService.ApplyJobs else ():
+                self.ctl(line)
+            return call(client, method, *arguments, **options)
+
+        return mock.patch.object(_definitions, "call", late)
+
+    def test_an_edit_during_an_apply_is_kept_or_reported(self):
+        for name, apply in {
+            "raced": lambda **fields: self.client.apply_job("raced", **fields),
+            "raced-set": lambda **fields: self.apply({"raced-set": fields}),
+        }.items():
+            apply(retries=1, schedule="@yearly")
+            limit = f"job update {name} --concurrency "
+            edit = [limit + "2", f"schedule create extra --job {name} --cron @yearly"]
+            with self.editing(edit), self.assertNoLogs("carillon"):
+                apply(retries=2, schedule="@monthly")
+            job = self.job(name)
+            self.assertEqual((job.retry, job.concurrency.limit), (api.RetryPolicy(retries=2), 2))
+            crons = {key: one.cron for key, one in self.schedules(name).items()}
+            self.assertEqual(crons, {"default": "@monthly", "extra": "@yearly"})
+            with self.editing([limit + "3"], [limit + "4"]), self.assertLogs("carillon") as logs:
+                apply(retries=3)
+            self.assertIn("the edit may be lost", logs.output[0])
 
     def test_the_guide(self):
         self.write(guide("python-jobs"))

@@ -60,6 +60,18 @@ def merged_schedules(
     return declared + [one for one in others.values() if _LABEL not in one.labels]
 
 
+def as_read(version: api.JobRevision) -> tuple[api.Job, Iterable[api.Schedule]]:
+    """Converts a version, which spells out the default backoff and omits the job from its schedules."""
+    retry = version.job.retry
+    delays = retry.delay.ToMilliseconds(), retry.max_delay.ToMilliseconds()
+    if (retry.backoff, delays, retry.jitter_percent) == (retry.EXPONENTIAL, (1000, 300_000), 20):
+        for name in "backoff", "delay", "max_delay", "jitter_percent":
+            _clear(retry, name)
+    for schedule in version.schedules:
+        schedule.job = version.job.name
+    return version.job, version.schedules
+
+
 def has_record(job: api.Job) -> bool:
     return _LABEL in job.labels
 

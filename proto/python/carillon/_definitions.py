@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 from . import api
 from ._calls import Caller, Steps
-from ._declared import has_record, merged, merged_schedules, without_record
+from ._declared import as_read, has_record, merged, merged_schedules, without_record
 from ._errors import AlreadyExists, Error, NotFound, Unimplemented
-from ._jobs import Jobs, definition
+from ._jobs import Declaration, Jobs, definition
 from ._messages import build, differences
 from ._operations import call
 from ._values import Seconds
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from ._options import ConsumerOptions, JobOptions
 
 _Jobs, _Consumers = api.JobService, api.ConsumerService
+_UPDATED = api.ApplyJobsResponse.Item.UPDATED
 
 
 def apply_job(
@@ -39,13 +40,21 @@ def apply_job(
     """
     wanted = definition(name, options)
     found = None if replace else (yield from _find(self, wanted.name, call_timeout))
-    request = api.ApplyJobsRequest(jobs=[merged(wanted, found)])
-    answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
-    for warning in answer.items[0].after.warnings:
-        self._nodes.warn(warning)
+    version = found.version if found else 0
+    # ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
+    for _ in range(2):
+        request = api.ApplyJobsRequest(jobs=[merged(wanted, found)])
+        [item] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)).items
+        for warning in item.after.warnings:
+            self._nodes.warn(warning)
+        if replace or item.change != _UPDATED or item.before.version == version:
+            break
+        found, version = item.before, item.after.version
+    else:
+        _warn_of_lost_edit(self, item)
     if found and not has_record(found):
         yield from _warn_of_kept_options(self, wanted, call_timeout)
-    return without_record(answer.items[0].after)
+    return without_record(item.after)
 
 
 def apply_jobs(
@@ -68,13 +77,12 @@ def apply_jobs(
     request = api.ApplyJobsRequest(
         owner=jobs.owner, prune=prune, validate_only=dry_run, with_schedules=True
     )
+    versions = []
     for declared in jobs:
         found = yield from _find(self, declared.job.name, call_timeout)
         schedules = (yield from _schedules(self, found, call_timeout)) if found else []
-        if found and found.schedule:
-            found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
-        request.jobs.append(merged(declared.job, found))
-        request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+        versions.append(found.version if found else 0)
+        _add(request, declared, found, schedules)
     try:
         answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
     except Error as error:
@@ -88,6 +96,9 @@ def apply_jobs(
     for item in answer.items:
         for warning in (*item.before.warnings, *item.after.warnings):
             self._nodes.warn(warning)
+    for declared, version, item in zip(jobs, versions, answer.items):
+        if not dry_run and _has_overwritten(item, version):
+            yield from _restore_edit(self, jobs.owner, declared, item, call_timeout)
     return list(answer.items)
 
 
@@ -145,6 +156,51 @@ def ensure_consumer(
     found = yield from call(self, _Consumers.GetConsumer, query, call_timeout=call_timeout)
     _warn(self, "consumer", name, differences(wanted, found))
     return found
+
+
+def _add(
+    request: api.ApplyJobsRequest,
+    declared: Declaration,
+    found: api.Job | None,
+    schedules: Iterable[api.Schedule],
+) -> None:
+    if found and found.schedule:
+        found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
+    request.jobs.append(merged(declared.job, found))
+    request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+
+
+def _has_overwritten(item: api.ApplyJobsResponse.Item, read_version: int) -> bool:
+    return item.change == _UPDATED and item.after.version > read_version + 1
+
+
+def _restore_edit(
+    self: Caller,
+    owner: str,
+    declared: Declaration,
+    item: api.ApplyJobsResponse.Item,
+    timeout: Seconds | None,
+) -> Steps[None]:
+    """Applies a job again, merged with the version that somebody stored between the read and the write."""
+    version = item.after.version
+    query = api.GetJobVersionRequest(job=item.job, version=version - 1)
+    with contextlib.suppress(Error):  # The job has been applied, so the call must not fail.
+        edit = yield from call(self, _Jobs.GetJobVersion, query, call_timeout=timeout)
+        if edit.schedules_recorded:
+            request = api.ApplyJobsRequest(owner=owner, with_schedules=True)
+            _add(request, declared, *as_read(edit))
+            [again] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout)).items
+            item.after.CopyFrom(again.after)
+            if not _has_overwritten(again, version):
+                return
+    _warn_of_lost_edit(self, item)
+
+
+def _warn_of_lost_edit(self: Caller, item: api.ApplyJobsResponse.Item) -> None:
+    self._nodes.warn(
+        f"job {item.job!r} was edited while it was being applied, and the edit may be lost: "
+        f"compare its versions {item.after.version - 1} and {item.after.version}"
+    )
 
 
 def _find(self: Caller, name: str, timeout: Seconds | None) -> Steps[api.Job | None]:
