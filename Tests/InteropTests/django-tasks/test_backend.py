@@ -80,6 +80,12 @@ async def endless():
         cancelled.set()
 
 
+@job(deduplication={"conflict": "throttle", "window": 3600})
+@task
+def throttled(value):
+    return value
+
+
 def query(statement):
     with connection.cursor() as cursor:
         return cursor.execute(statement).fetchone()[0]
@@ -170,8 +176,9 @@ class Backend(Case):
         ends = []
 
         def record(task_result, **_):
-            if task_result.task.func is endless.func:
-                ends.append((task_result.status, task_result.errors[-1].exception_class))
+            if task_result.task == endless:
+                error = task_result.errors[-1].exception_class
+                ends.append((task_result.status, task_result.attempts, error))
 
         signals.task_finished.connect(record)
         self.addCleanup(signals.task_finished.disconnect, record)
@@ -181,7 +188,25 @@ class Backend(Case):
         self.assertTrue(cancelled.wait(60))
         result = endless.get_result(self.client.enqueue(execution.job, retries=1, timeout=1))
         self.assertIs(self.finished(result).errors[-1].exception_class, TimeoutError)
-        self.assertEqual(ends, [("FAILED", Exception), ("FAILED", TimeoutError)])
+        self.assertEqual(ends, [("FAILED", 1, Exception), ("FAILED", 2, TimeoutError)])
+
+    def test_a_deduplicated_task_has_the_result_of_the_execution_that_did_its_work(self):
+        first, second = throttled.enqueue(1), throttled.enqueue(2)
+        self.assertEqual([self.finished(one).return_value for one in (first, second)], [1, 1])
+        duplicates = backend.outbox.duplicates
+        duplicates.add(new_id(), "000000000zzzz")
+        with duplicates._rows() as rows:
+            rows.update(next_check=timezone.now())
+        duplicates.prune(timedelta(seconds=30))
+        self.assertEqual([row.id for row in rows.all()], [second.id])
+
+        manage("migrate", "carillon", "0001")
+        self.addCleanup(manage, "migrate")
+        with self.assertLogs("carillon"):
+            third = throttled.enqueue(3)
+        with transaction.atomic():
+            self.assertRaises(TaskResultDoesNotExist, third.refresh)
+            self.assertEqual(query("select 1"), 1)
 
     def test_only_committed_tasks_are_sent(self):
         with transaction.atomic():

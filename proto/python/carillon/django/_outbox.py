@@ -23,6 +23,7 @@ from .._client import Client
 from .._errors import AlreadyExists, Error, InvalidArgument
 from .._nodes import logger
 from ._connections import close_connections
+from ._duplicates import Duplicates
 from ._results import ID_LABEL, local, time_of_id
 
 if TYPE_CHECKING:
@@ -60,6 +61,10 @@ class Outbox:
     def client(self) -> Client:
         # A later sender looks for the execution first, so the key only has to cover overlapping calls.
         return Client(**self._connection, idempotency_ttl=300)
+
+    @functools.cached_property
+    def duplicates(self) -> Duplicates:
+        return Duplicates(self._owner, self._database, self.client)
 
     @property
     def rows(self) -> QuerySet[UnsentTask]:
@@ -102,6 +107,7 @@ class Outbox:
             try:
                 if self.send_due(stop):
                     continue
+                self.duplicates.prune(self._timeout)
             except Exception as error:
                 self.client._nodes.warn(f"cannot read the unsent tasks: {error}")
                 close_connections()
@@ -132,11 +138,15 @@ class Outbox:
         request = api.EnqueueRequest.FromString(bytes(row.request))
         try:
             # The key of an earlier sender may have expired, or belong to another principal.
-            if is_first or not self.find(row.id, self._timeout):
+            if is_first or not (
+                self.find(row.id, self._timeout) or self.duplicates.execution(row.id)
+            ):
                 method = api.ExecutionService.Enqueue
-                self.client.call(
+                answer = self.client.call(
                     method, request, idempotency_key=row.id, call_timeout=self._timeout
                 )
+                if answer.disposition not in (answer.CREATED, answer.AFTER):
+                    self.duplicates.add(row.id, answer.execution)
         except Error as error:
             self._keep(row, error)
         else:

@@ -93,6 +93,10 @@ class CarillonBackend(BaseTaskBackend):
                 execution = self.outbox.client.execution(id)
                 if execution.labels.get(results.ID_LABEL, execution.id) == result_id:
                     return results.result_of(self._task(execution.job), result_id, execution)
+        elif results.time_of_id(result_id) and (id := self.outbox.duplicates.execution(result_id)):
+            with contextlib.suppress(NotFound):
+                execution = self.outbox.client.execution(id)
+                return results.result_of(self._task(execution.job), result_id, execution)
         raise TaskResultDoesNotExist(result_id)
 
     def jobs(self) -> Jobs:

@@ -20,3 +20,14 @@ class UnsentTask(models.Model):
         null=True, db_index=True
     )
     error: models.TextField[str, str] = models.TextField(default="")
+
+
+class DeduplicatedTask(models.Model):
+    """A task for which the cluster created no execution, because another one does its work."""
+
+    id: models.CharField[str, str] = models.CharField(primary_key=True, max_length=64)
+    #: The `NAME` in the backend's options.
+    owner: models.CharField[str, str] = models.CharField(max_length=255)
+    execution: models.CharField[str, str] = models.CharField(max_length=64, db_index=True)
+    #: When a worker checks whether retention has deleted the execution, and if so deletes this row.
+    next_check: models.DateTimeField[datetime, datetime] = models.DateTimeField(db_index=True)

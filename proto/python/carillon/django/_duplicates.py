@@ -1,0 +1,72 @@
+"""Remembers the execution of each deduplicated task, because the cluster keeps no trace of such a task."""
+
+from __future__ import annotations
+
+import contextlib
+from collections.abc import Iterator
+from datetime import timedelta
+from typing import TYPE_CHECKING
+
+from django.apps import apps
+from django.db import DatabaseError, connections, transaction
+from django.utils import timezone
+
+from .._client import Client
+from .._errors import Error, NotFound
+
+if TYPE_CHECKING:
+    from django.db.models import QuerySet
+
+    from .models import DeduplicatedTask
+
+_BATCH = 100
+_CHECK_INTERVAL = timedelta(days=1)
+
+
+class Duplicates:
+    def __init__(self, owner: str, database: str, client: Client) -> None:
+        self._owner, self._database, self._client = owner, database, client
+
+    def add(self, id: str, execution: str) -> None:
+        values = {"execution": execution, "next_check": timezone.now() + _CHECK_INTERVAL}
+        with self._rows() as rows:
+            rows.update_or_create(values, id=id, owner=self._owner)
+
+    def execution(self, id: str) -> str | None:
+        row = None
+        with self._rows() as rows:
+            row = rows.filter(id=id).first()
+        return row.execution if row else None
+
+    def prune(self, timeout: timedelta) -> None:
+        """Checks one batch of rows, and deletes those whose executions no longer exist."""
+        with self._rows() as rows:
+            due = rows.filter(next_check__lte=timezone.now())
+            for execution in set(due.values_list("execution", flat=True)[:_BATCH]):
+                tasks = rows.filter(execution=execution)
+                tasks.update(next_check=timezone.now() + _CHECK_INTERVAL)
+                try:
+                    self._client.execution(execution, call_timeout=timeout)
+                except NotFound:
+                    tasks.delete()
+                except Error:
+                    return
+
+    @contextlib.contextmanager
+    def _rows(self) -> Iterator[QuerySet[DeduplicatedTask]]:
+        """Skips the rest of the block if the table is missing, so that tasks run before `migrate` too."""
+        model: type[DeduplicatedTask] = apps.get_model("carillon", "DeduplicatedTask")
+        connection = connections[self._database]
+        try:
+            with contextlib.ExitStack() as stack:
+                if (
+                    not connection.get_autocommit()
+                ):  # A savepoint protects the caller's transaction.
+                    stack.enter_context(transaction.atomic(self._database))
+                yield model._default_manager.using(self._database).filter(owner=self._owner)
+        except DatabaseError:
+            if model._meta.db_table in connection.introspection.table_names():
+                raise
+            self._client._nodes.warn(
+                "get_result cannot find deduplicated tasks without their table: run manage.py migrate"
+            )
