@@ -6,6 +6,7 @@ from unittest import mock
 
 from grpc import StatusCode
 from library_case import Case
+from nodes import eventually
 from opentelemetry import trace
 
 import carillon
@@ -42,6 +43,17 @@ class Keys(unittest.TestCase):
         self.assertEqual(self.lifetimes([OUTAGE, FULL]), ["90s"] * 3)
         self.assertEqual(self.lifetimes([FULL], idempotency_key=1), [None] * 2)
         self.assertRaises(carillon.Unavailable, self.lifetimes, [FULL, OUTAGE])
+
+
+class Leader(Case):
+    def test_a_client_keeps_looking_for_the_leader(self):
+        leader, follower, _ = self.cluster.leader_first()
+        self.begin("followed")
+        members = self.client._nodes.members
+        members.preferred = follower
+        eventually(
+            "a move", lambda: self.client.enqueue("followed") and members.preferred == leader
+        )
 
 
 class Traces(Case):

@@ -59,7 +59,8 @@ _MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretRefer
 
 def build(cls: type[Request], fields: Mapping[str, Any]) -> Request:
     message = cls()
-    strings, others = _string_fields(cls), {}
+    strings = _string_fields(cls)  # type: ignore[arg-type]  # Only its instances are unhashable.
+    others = {}
     for name, value in fields.items():
         # Most options are names and keys, which need no conversion and cannot be rejected.
         if name in strings and type(value) is str and value.isascii():
