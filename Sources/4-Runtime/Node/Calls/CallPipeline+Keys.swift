@@ -7,14 +7,13 @@ import Units
 extension CallPipeline {
   /// Returns true if it has started a read, after which it routes the call again.
   func readKnownKeys(of call: NodeCall) -> Bool {
-    guard call.knownKeys == nil, let scopes = possibleKeys(of: call),
+    guard call.keyScope != nil, call.knownKeys == nil, let scopes = possibleKeys(of: call),
       let query = node.readMachine({ $0.knownKeysQuery(for: scopes) })
     else { return false }
     node.query(query, .stale, for: nil) { [weak self] answer in
       switch answer.result {
       case .failure: call.finish(answer)
       case .success(let bytes):
-        var call = call
         call.knownKeys = KnownKey.list(bytes)
         self?.route(call)
       }

@@ -20,11 +20,12 @@ extension NodeCall {
   public func onMessage(
     _ body: @escaping (Bytes) -> Void, refused: @escaping (Failure) -> Void
   ) {
-    call.onMessage { message in
-      method.pipeline?.recordSize(message.count, of: method)
+    call.onMessage { [self] message in
+      let pipeline = method.pipeline
+      pipeline?.recordSize(message.count, of: method)
       // A single turn may receive thousands of messages.
-      method.pipeline?.node.repeatHeartbeats()
-      if let refusal = refusal ?? method.refusal(ofFieldsIn: message) {
+      pipeline?.node.repeatHeartbeats()
+      if let refusal = pipeline?.refusal(of: self) ?? method.refusal(ofFieldsIn: message) {
         refused(refusal)
       } else {
         body(message)

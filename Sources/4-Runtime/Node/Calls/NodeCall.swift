@@ -8,7 +8,9 @@ public import Units
 /// Use it only on the event loop, and end it exactly once, even after a cancellation. If
 /// `Node.submit` forwards a write to the leader, the node responds to the call itself. The
 /// completion is then not called, and the handler has nothing left to do.
-public struct NodeCall {
+///
+/// It is a class because each copy of a struct would retain all of its references.
+public final class NodeCall {
   public let requester: Requester
   let method: ServedMethod
   /// The encoded request. Empty if the client sends a stream of messages.
@@ -16,7 +18,7 @@ public struct NodeCall {
   /// Whether the call is tracked in `Principal.openCalls`.
   let isLong: Bool
   /// The hash of a write's idempotency key, principal and method, or nil if it has no key.
-  public private(set) var keyScope: Hash128?
+  public let keyScope: Hash128?
   /// The stored uses of the call's idempotency key, or nil if none had to be read.
   var knownKeys: [KnownKey]?
 
@@ -28,8 +30,13 @@ public struct NodeCall {
     self.method = method
     self.request = request
     isLong = method.isLong(request)
-    if method.kind == .write, let key = idempotencyKey {
+    let metadata = requester.call.metadata
+    let key = metadata.isEmpty ? nil : metadata["idempotency-key"]
+    idempotencyKey = key
+    if let key, method.kind == .write {
       keyScope = method.scope(ofKey: key, principal: requester.principal.name)
+    } else {
+      keyScope = nil
     }
   }
 
@@ -37,10 +44,7 @@ public struct NodeCall {
 
   /// The idempotency key as the client sent it, or nil. The service checks that it consists of 1 to
   /// 128 printable bytes.
-  public var idempotencyKey: String? {
-    let metadata = call.metadata
-    return metadata.isEmpty ? nil : metadata["idempotency-key"]
-  }
+  public let idempotencyKey: String?
 
   /// Whether the call can be repeated safely, even if an earlier attempt took effect.
   var mayRepeat: Bool {
