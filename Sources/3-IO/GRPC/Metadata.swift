@@ -94,7 +94,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     // A server may set this field itself (gRPC proposal A6).
     if key == "grpc-retry-pushback-ms" { return true }
     if key.isEmpty || key.utf8.count > 256 || key.hasPrefix("grpc-") { return false }
-    if reserved.contains(key) { return false }
+    if reserved.contains(where: { $0.utf8.count == key.utf8.count && $0 == key }) { return false }
     return key.utf8.allSatisfy { byte in
       switch byte {
       case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "0")...UInt8(ascii: "9"),

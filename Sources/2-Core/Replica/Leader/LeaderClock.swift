@@ -63,6 +63,7 @@ struct LeaderClock: Sendable {
     age: TimeSpan
   ) -> Reading? {
     var clocks: [Instant] = []
+    clocks.reserveCapacity(voters.count)
     for voter in voters {
       if voter == own {
         clocks.append(clock)

@@ -114,10 +114,9 @@ extension Replica {
     }
     let time = stampTime()
     if mutations.contains(.skipsMissed), !leadership.hasSkipped { skipMissed(time) }
-    let isWaiting = now < leadership.wakeAt && (machine.soonestWakeUp ?? .distantFuture) > time
-    if isWaiting && !machine.hasUncomputedSchedules {
-      return setWakeUp(machine.soonestWakeUp, time)
-    }
+    let soonest = machine.soonestWakeUp
+    let isWaiting = now < leadership.wakeAt && (soonest ?? .distantFuture) > time
+    if isWaiting && !machine.hasUncomputedSchedules { return setWakeUp(soonest, time) }
     if now < leadership.wakeAt && !leadership.lastCommands.isEmpty { return }
     let fires = reading.isRight && space.bound == .normal
     let decisions = scheduler.decide(about: machine, now: time, fires: fires)
