@@ -58,6 +58,11 @@ public indirect enum JSON: Hashable, Sendable {
     try checker.checkDocument()
   }
 
+  package static func isValid(_ bytes: ArraySlice<UInt8>) -> Bool {
+    var checker = JSONParser(bytes)
+    return (try? checker.checkDocument()) != nil
+  }
+
   /// Returns the value of an object's member, or nil if there is no such member.
   public subscript(key: String) -> JSON? {
     guard case .object(let members) = self else { return nil }

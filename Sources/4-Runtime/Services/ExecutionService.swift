@@ -77,18 +77,32 @@ struct ExecutionService {
     }
   }
 
-  /// Registers the most frequently called method. A request is decoded once for validation and once
-  /// in apply.
+  /// Registers the most frequently called method. A request is read once for validation and once in
+  /// apply.
   private func enqueue(_ router: inout Router) {
-    context.registerWrite(&router, Methods.ExecutionService.enqueue, .enqueue) {
-      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
-      let request = try EnqueueRequest(decoding: body)
-      try Checks.json(request.payload, request.contentType, at: "payload")
-      if !request.children.isEmpty { try Checks.children(of: request, at: "") }
-      return ServiceContext.ConvertedRequest(
-        kind: .enqueue, body: body, payloads: Payloads(request, size: body.count),
-        warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings))
+    let method = Methods.ExecutionService.enqueue
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      if needsNoMoreChecks(call.request), let header = try? context.header(.enqueue, call, method) {
+        return context.node.submit(Command(header, body: call.request), answering: call)
+      }
+      context.handle(call, method, .enqueue, proceed: nil) {
+        (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+        let request = try EnqueueRequest(decoding: body)
+        try Checks.json(request.payload, request.contentType, at: "payload")
+        if !request.children.isEmpty { try Checks.children(of: request, at: "") }
+        return ServiceContext.ConvertedRequest(
+          kind: .enqueue, body: body, payloads: Payloads(request, size: body.count),
+          warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings))
+      }
     }
+  }
+
+  /// Whether the request is a small `PlainEnqueue` with valid JSON, for a job without a schema.
+  private func needsNoMoreChecks(_ request: Bytes) -> Bool {
+    guard !ServiceContext.isExpensive(request, .enqueue), let plain = PlainEnqueue(request[...]),
+      context.payloadRules(of: .nameOrID(plain.job)).isEmpty
+    else { return false }
+    return plain.payload.isEmpty || JSON.isValid(plain.payload)
   }
 
   private func delete(_ router: inout Router, _ method: Messages.Method) {

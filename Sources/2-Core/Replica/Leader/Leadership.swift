@@ -28,6 +28,7 @@ struct Leadership: Sendable {
 
   // The leader's own work.
   var tasksInProgress: LeaderTasks = []
+  var leases = LeaseEncoder()
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
   /// Whether that entry was shortened to spread out a burst.

@@ -158,7 +158,9 @@ extension Replica {
     let record = overlay.get(key)
     var lease: Bytes?
     // Usually the execution is recent, and the store is not read.
-    if case .value(let record) = record { lease = Rendering.lease(grant, ifComplete: record) }
+    if case .value(let record) = record {
+      lease = leadership.leases.lease(grant, ifComplete: record)
+    }
     let number = leadership.pushes.append(
       PushQueue.Push(
         session: grant.session, epoch: leadership.sessions[index].epoch, grant: grant, lease: lease),
@@ -194,7 +196,9 @@ extension Replica {
     guard isLeader, leadership.term == term else { return }
     for (number, found) in zip(numbers, records) {
       guard let grant = leadership.pushes.grant(number) else { continue }
-      if let record = found.first, let lease = Rendering.lease(grant, ifComplete: record.value) {
+      if let record = found.first,
+        let lease = leadership.leases.lease(grant, ifComplete: record.value)
+      {
         leadership.pushes.finish(number, lease)
       } else {
         readPush(number, grant)

@@ -45,6 +45,8 @@ extension Replica {
     guard let payload = payloadToApply(header) else { return false }
     let entry = removeProposed(header)
     output.wantsAnswers = entry?.hasCallers ?? false
+    let isAuthor = authored?.includes(header.term) == true
+    output.wantsGrants = isAuthor || leadership.isLeading
     let accessRevision = machine.access.revision
     machine.apply(index: index, term: header.term, batch: payload, into: &output)
     if machine.access.revision != accessRevision { store.accessIndex = index }
@@ -57,13 +59,13 @@ extension Replica {
     {
       maxCommand = one
     }
-    if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
+    if isAuthor { authored?.report.add(payload, output, machine) }
     if machine.hasJustConfirmedTime { timeConfirmed() }
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     overlay.put(output.changes)
     let grants = output.leaderEffects.count { if case .granted = $0 { true } else { false } }
-    load.add(commands: output.outcomes.count + grants, at: now)
+    load.add(commands: output.outcomes.count + grants + output.omittedGrants, at: now)
     // One command may create thousands of records.
     budget -= max(1, output.outcomes.count, output.changes.count / 4)
     if let entry { answer(entry, output.outcomes) }

@@ -48,7 +48,7 @@ final class WorkStream {
   // MARK: From the worker
 
   private func received(_ bytes: Bytes) {
-    guard !isOver else { return }
+    guard !isOver, !receivedPlainCompletion(bytes) else { return }
     do throws(Failure) {
       guard let request = try decoded(bytes) else { return }
       guard let message = request.message else {
@@ -75,6 +75,24 @@ final class WorkStream {
     } catch {
       finish(error)
     }
+  }
+
+  /// Submits the most frequent message without decoding it and encoding it again. Returns false for any
+  /// other message.
+  private func receivedPlainCompletion(_ bytes: Bytes) -> Bool {
+    guard let session, !isAnsweringHello,
+      let (sequence, request) = PlainCompletion.split(workRequest: bytes),
+      let result = PlainCompletion(request)?.result,
+      case .none = context.refusal(of: bytes, Methods.WorkerService.work)
+    else { return false }
+    do throws(Failure) {
+      try call.countReport(bytes: bytes.count, now: node.turn.now)
+      try Checks.json(result, "", at: "complete.result")
+      submit(.complete, Bytes(request), sequence, session)
+    } catch {
+      reject(bytes, error, sequence, session)
+    }
+    return true
   }
 
   /// Decodes a message. Returns nil for an unreadable report about one attempt, which is rejected

@@ -14,16 +14,7 @@ extension Rendering {
       grant, creation, separate: values.count > 1 ? values[1] : nil, last: last, children: children)
   }
 
-  /// Like `lease`, but uses only the first value. Returns nil if more values have to be read.
-  public static func lease(_ grant: Grant, ifComplete creation: Bytes) -> Bytes? {
-    guard grant.attempt == 1, grant.results == nil,
-      let creation = NewExecutionRecord(job: grant.job, id: grant.execution, creation),
-      creation.payload != nil
-    else { return nil }
-    return lease(grant, creation, separate: nil, last: nil)
-  }
-
-  private static func lease(
+  static func lease(
     _ grant: Grant, _ creation: NewExecutionRecord?, separate: Bytes?, last: AttemptRecord?,
     children: [ChildResult]? = nil
   ) -> Bytes {

@@ -65,7 +65,11 @@ extension StateMachine {
     setEndTimer(slot)
     if jobs[version: version].describesProcess { recordLaunch(slot, on: index) }
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
-    output.leaderEffects.append(.granted(makeGrant(slot)))
+    if output.wantsGrants || before.schedule != .none {
+      output.leaderEffects.append(.granted(makeGrant(slot)))
+    } else {
+      output.omittedGrants += 1
+    }
     if let parent = before.options.flow?.parent {
       noteHost(of: slot, session: index, &output)
       noteChange(below: parent, &output)

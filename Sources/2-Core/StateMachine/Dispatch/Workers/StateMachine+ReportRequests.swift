@@ -15,7 +15,21 @@ extension StateMachine {
 
   private static let plainCompletion = CompleteExecutionResponse(state: .completed).encoded()
 
+  @inline(never)
   mutating func complete(
+    _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let plain = PlainCompletion(command.item.body) else {
+      return try complete(command.request(), command, &output)
+    }
+    var report = CompletionReport(
+      execution: plain.execution, token: plain.token, result: plain.result)
+    if let details = plain.report { report.details = AttemptDetails(details) }
+    return try complete(report, outputs: nil, session: "", command, &output)
+  }
+
+  @inline(never)
+  private mutating func complete(
     _ request: CompleteExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let message = request.complete else {
@@ -43,10 +57,17 @@ extension StateMachine {
       report.followUps = try followUps(message.enqueues)
       try checkJobs(of: report.followUps, command)
     }
-    let session = try sessionID(command, request.session)
+    return try complete(report, outputs: outputs, session: request.session, command, &output)
+  }
+
+  private mutating func complete(
+    _ report: CompletionReport, outputs: StepOutputs?, session: String, _ command: Invocation,
+    _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let session = try sessionID(command, session)
     guard let result = try complete(report, session: session, &output) else {
       return .deferred(
-        .ended(execution: lease.execution, token: lease.token, kind: command.kind))
+        .ended(execution: report.execution, token: report.token, kind: command.kind))
     }
     if let outputs { store(outputs, &output) }
     if output.wantsAnswers, result.state == .completed, result.created.isEmpty {

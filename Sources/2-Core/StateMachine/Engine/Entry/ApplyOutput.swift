@@ -88,6 +88,10 @@ public struct ApplyOutput: Sendable {
   /// Whether outcomes include their responses. Only a node that answers clients needs them. The
   /// changes do not depend on this flag.
   public var wantsAnswers: Bool
+  /// Whether `leaderEffects` includes every grant. Otherwise it may omit the grants that have no
+  /// schedule, because a follower only measures how late scheduled runs start.
+  public var wantsGrants = true
+  public internal(set) var omittedGrants = 0
   /// Called after every `progressInterval` changes and every `commandInterval` commands, so that
   /// the node can send heartbeats during a long entry.
   public var onProgress: (@Sendable () -> Void)?
@@ -100,6 +104,7 @@ public struct ApplyOutput: Sendable {
     leaderEffects.removeAll(keepingCapacity: true)
     pending.removeAll()
     maxCommand = nil
+    omittedGrants = 0
     check = nil
     mayHaveFired = false
     unknown = nil

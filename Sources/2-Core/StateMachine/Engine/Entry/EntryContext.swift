@@ -29,6 +29,9 @@ struct EntryContext: Sendable {
   var completing: Int32?
   /// The principal of the current command, if the command triggers a schedule.
   var triggeredBy = ""
+  /// The job of the last plain enqueue. It is valid only for the command that directly follows, because
+  /// any other command may change the job.
+  var plainJob = (name: "", slot: Int32(0), nextCommand: -1)
   var audit = EntryAudit()
 
   /// The number of record ids that the entry has left.

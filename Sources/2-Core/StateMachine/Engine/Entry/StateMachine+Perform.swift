@@ -58,7 +58,12 @@ extension StateMachine {
     case .fire: fire(try command.decode(FireCommand.init), &output)
     case .setNextDue: setNextDue(try command.decode(NextDueCommand.init), &output)
 
-    case .enqueue: try enqueue(command.request(), command, &output)
+    case .enqueue:
+      if let outcome = enqueuePlain(command, &output) {
+        outcome
+      } else {
+        try enqueue(command.request(), command, &output)
+      }
     case .enqueueBatch: try enqueueBatch(command, &output)
     case .enqueueItems:
       try enqueueItems(command.decode(EnqueueItemsCommand.init), command, &output)
@@ -83,7 +88,7 @@ extension StateMachine {
     case .endSilence: endSilence(of: command.item.session, &output)
     case .sessionLost: loseSession(try command.decode(SessionLostCommand.init), &output)
     case .forgetHost: try forgetHost(command.request(), &output)
-    case .complete: try complete(command.request(), command, &output)
+    case .complete: try complete(command, &output)
     case .fail: try fail(command.request(), command, &output)
     case .recordRejection: recordRejection(try command.decode(RejectionCommand.init(_:)), &output)
     case .appendLogs: try appendLogs(command.request(), command, &output)

@@ -27,4 +27,14 @@ struct BatchAnswer {
     item[start + 18] = UInt8(disposition.rawValue)
     item[start + 20] = UInt8(state.rawValue)
   }
+
+  /// Returns the `EnqueueResponse` for a single new execution.
+  static func created(_ id: RecordID, _ state: Execution.State) -> Bytes {
+    var bytes = Bytes()
+    bytes.reserveCapacity(19)
+    bytes.appendField(1, content: id.text.utf8)
+    bytes.appendField(2, varint: UInt64(EnqueueResponse.Disposition.created.rawValue))
+    bytes.appendField(3, varint: UInt64(state.rawValue))
+    return bytes
+  }
 }

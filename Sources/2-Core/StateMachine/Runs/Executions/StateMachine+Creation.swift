@@ -78,7 +78,7 @@ extension StateMachine {
   /// Takes an `inout` parameter, because passing a consumed value makes the compiler copy the whole
   /// state machine.
   @inline(never)
-  private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
+  mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
     // Each of these calls copies the state machine (decision 0014), so plain jobs skip them.
     let requested = new.version ?? jobs[job: new.job].current

@@ -27,6 +27,11 @@ extension StateMachine {
     new.apply(draft, at: time)
     if !new.options.isEmpty { try checkDedupRule(of: new, path) }
     if !draft.queue.isEmpty { new.queue = queues.slot(named: draft.queue) }
+    setCaller(of: &new, command)
+  }
+
+  @inline(never)
+  func setCaller(of new: inout NewExecution, _ command: Invocation) {
     if !command.item.principal.isEmpty { new.principal = command.principal }
     if access.isOn { new.isByRunner = mayOnlyRun(new.job, new.principal) }
     if !command.item.trace.isEmpty { new.trace = command.trace }
