@@ -118,7 +118,7 @@ extension SupervisorLoop {
       attempt: number, reason: .exited, exitCode: 0, signal: 0, cpu: attempt.share(ofCPU: cpu),
       wall: now - attempt.began, peakMemory: max(reportedPeak, ByteCount(attempt.memory.peak)),
       droppedOutput: attempt.dropped([.output, .error]), droppedResult: attempt.dropped([.result]),
-      droppedEvents: attempt.dropped([.events]))
+      droppedEvents: attempt.dropped([.events]), outputs: outputs(of: attempt))
     exit.idleMemory = ByteCount(memory.anonymous + memory.shared)
     reportTails(of: attempt)
     report(.ended(exit))

@@ -342,13 +342,6 @@ struct SupervisorLoop {
       return report(.refused(attempt: attempt.start.attempt, message: refusal))
     }
     reportTails(of: attempt)
-    var outputs: Bytes? = []
-    if attempt.start.collectsOutputs {
-      // The handler may have replaced the file with a link to one that only the worker can read.
-      let path = HandlerStart.outputFile(in: attempt.start.scratchDirectory)
-      outputs = Kernel.contents(ofOwnFile: path, owner: attempt.start.user?.id)
-      if outputs == [], let file = Kernel.status(path), file.st_size > 0 { outputs = nil }
-    }
     let end = attempt.end
     let memoryKills = groups.memoryKills(attempt.start.attempt)
     report(
@@ -364,7 +357,17 @@ struct SupervisorLoop {
           droppedResult: attempt.dropped([.result]),
           droppedEvents: attempt.dropped([.events]),
           survivorsKilled: UInt32(clamping: attempt.survivors.count), kept: attempt.kept,
-          outputs: outputs)))
+          outputs: outputs(of: attempt))))
+  }
+
+  /// Returns nil if the file is unreadable. Between calls, it still holds an earlier attempt's outputs.
+  func outputs(of attempt: RunningAttempt) -> Bytes? {
+    guard attempt.start.collectsOutputs, !attempt.isBetweenCalls else { return [] }
+    // The handler may have replaced the file with a link to one that only the worker can read.
+    let path = HandlerStart.outputFile(in: attempt.start.scratchDirectory)
+    guard let file = Kernel.status(path), file.st_size > 0 else { return [] }
+    let bytes = Kernel.contents(ofOwnFile: path, owner: attempt.start.user?.id)
+    return bytes.isEmpty ? nil : bytes
   }
 
   /// Frees the resources of a finished attempt, and kills its keeper unless that has become a

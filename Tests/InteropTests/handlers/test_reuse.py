@@ -97,6 +97,21 @@ class Reuse(NodeCase):
     def gone(self, end):
         eventually("the process ends", lambda: state(end["pid"]) == "Z")
 
+    def test_each_step_writes_its_own_outputs(self):
+        for handler, code in {
+            PYTHON: 'open(os.environ["CARILLON_OUTPUT"], "a").write("%s=1\\n")',
+            NODE: 'fs.appendFileSync(process.env.CARILLON_OUTPUT, "%s=1\\n")',
+        }.items():
+            job = self.job(handler)
+            first = self.call(job)
+            show = {"name": "show", "needs": ["write"], "command": 'echo "<$a,$b>"'}
+            steps = [{"name": "write", "job": job}, show]
+            self.api.ok("POST", "/jobs", {"name": f"{job}-flow", "steps": steps})
+            for name, expected in ("a", "<1,>"), ("b", "<,1>"):
+                run = self.ended(self.execute(f"{job}-flow", {"code": code % name}))
+                self.assertIn(expected, self.ctl("logs", run["id"]).stdout)
+            self.assertEqual(self.call(job)["loaded"], first["loaded"])
+
     def test_each_attempt_has_its_own_input_directory_log_and_reports(self):
         self.ctl("secret", "set", "key", stdin="abcdefgh")
         codes = {

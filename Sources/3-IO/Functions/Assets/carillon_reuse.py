@@ -101,6 +101,8 @@ def fork_for_each_attempt(paths: list[str]) -> bool:
         if not os.read(CALLS, 1):
             os._exit(0)
         directories.restore()
+        if outputs := os.environ.get("CARILLON_OUTPUT"):
+            os.truncate(outputs, 0)
         update_environment()
         is_first = False
     for number, handler in handlers.items():

@@ -72,6 +72,8 @@ export async function catchUp() {
 
 /** Updates `variables`, which began as a copy of the environment after the import, and restores them. */
 export function acceptCall(variables) {
+  // The file still holds the outputs of the previous attempt.
+  if (variables.has("CARILLON_OUTPUT")) fs.truncateSync(variables.get("CARILLON_OUTPUT"));
   for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
     const mark = entry.indexOf("=");
     if (mark < 0) variables.delete(entry);

@@ -139,10 +139,12 @@ struct HandlerPlan: Sendable {
     if let launcherCall {
       variables = handOver(to: launcherCall, &start, job: variables, host: host, in: scratch)
     }
-    if launch.collectOutputs, !launch.reuse {
+    // A reused process may serve a step later. It empties the file itself between attempts.
+    if launch.collectOutputs || launch.reuse {
       let file = HandlerStart.outputFile(in: scratch)
-      try HostFiles.write([], to: file, mode: 0o600)
-      (variables[FlowStep.outputVariable], start.collectsOutputs) = (file, true)
+      if !hasProcess { try HostFiles.write([], to: file, mode: 0o600) }
+      if launch.collectOutputs { variables[FlowStep.outputVariable] = file }
+      start.collectsOutputs = true
     }
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
     let isBlind = hidesFiles && !HostFiles.isRoot && start.sandbox == nil && launcherCall == nil
