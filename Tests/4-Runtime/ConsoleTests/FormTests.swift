@@ -104,12 +104,23 @@ import Units
     #expect(PayloadFields(schema: Bytes(schema.utf8)) == nil)
   }
 
-  @Test(arguments: [("a b", true), ("a=b", true), ("a\nb=c", false), (" a", false)])
-  func labelsAreEditedOnlyIfTheyComeBackAsTheyAre(_ value: String, _ isEditable: Bool) {
-    let labels = [Label("key", value)]
+  @Test(arguments: ["key", "a=b", #""a": "b"#], ["a b", "a=b", "a\r\nb=c", " a", #""a\n""#, "\""])
+  func everyLabelComesBackAsItIs(_ key: String, _ value: String) throws {
+    let labels = [Label(key, value)]
     let values = FormTests.posted(shown: FormTests.fields(FormValues.text(of: labels)), typed: [:])
-    #expect(FormValues.canEdit(labels) == isEditable)
-    #expect(((try? values.labels("a")) == labels) == isEditable)
+    #expect(try values.labels("a") == labels)
+  }
+
+  @Test func jobFormShowsLineBreaksButNoPasswords() throws {
+    var job = Job(name: "a")
+    job.environment = [Label("DB_PASSWORD", "hunter\n2"), Label("TEXT", "a\nb")]
+    job.masking.orEmpty.rules = ["a\r\nb\\\nc\\\\\n"]
+    let fields = JobEditor.fields(job)
+    #expect(fields.first { $0.name == "masking.rules" }?.initial == #"a\r\nb\nc\\\n"#)
+    let hidden = try #require(fields.first { $0.name == "environment" }?.hiddenText)
+    #expect(hidden.shown == "DB_PASSWORD=***\n" + #""TEXT": "a\nb""#)
+    let saved = try hidden.restoring(hidden.shown + "\nA=b", field: "")
+    #expect(try FormValues.labels(in: saved, field: "") == job.environment + [Label("A", "b")])
   }
 
   @Test(arguments: ["", "true", #"{"type": "array"}"#, #"{"properties": {}}"#])

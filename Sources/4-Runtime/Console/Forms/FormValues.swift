@@ -122,7 +122,7 @@ struct FormValues: Sendable {
     }
   }
 
-  /// Reads one `KEY=VALUE` per line.
+  /// Reads one `KEY=VALUE` or `"KEY": "VALUE"` per line.
   func labels(_ name: String) throws(Failure) -> [Label] {
     try FormValues.labels(in: self[name], field: name)
   }
@@ -134,6 +134,10 @@ struct FormValues: Sendable {
       throw .field(name, .fieldInvalid, "too many lines: the limit is \(FormValues.maxItems)")
     }
     for line in lines.map({ String($0).trimmed }) where !line.isEmpty {
+      if let label = quotedLabel(line) {
+        labels.append(label)
+        continue
+      }
       guard let sign = line.utf8.firstIndex(of: UInt8(ascii: "=")) else {
         throw .field(name, .fieldInvalid, "invalid line '\(line.prefix(bytes: 60))': use KEY=VALUE")
       }
@@ -144,18 +148,23 @@ struct FormValues: Sendable {
     return labels
   }
 
-  /// Returns whether the labels survive a round trip through a form unchanged.
-  static func canEdit(_ labels: [Label]) -> Bool {
-    labels.allSatisfy { label in
-      !label.key.utf8.contains(UInt8(ascii: "="))
-        && [label.key, label.value].allSatisfy {
-          $0 == $0.trimmed && !$0.contains(where: \.isNewline)
-        }
-    }
+  static func quotedLabel(_ line: String) -> Label? {
+    guard let members = (try? JSON(parsing: "{\(line)}"))?.objectMembers, members.count == 1,
+      case .string(let value) = members[0].value
+    else { return nil }
+    return Label(members[0].key, value)
   }
 
+  /// Writes a label as a member of a JSON object if it would not survive as `KEY=VALUE`.
   static func text(of labels: [Label]) -> String {
-    labels.map { "\($0.key)=\($0.value)" }.joined(separator: "\n")
+    labels.map { label in
+      let parts = [label.key, label.value]
+      let isPlain =
+        !label.key.utf8.contains(where: "=\"".utf8.contains)
+        && parts.allSatisfy { $0 == $0.trimmed && !$0.contains(where: \.isNewline) }
+      return parts.map { isPlain ? $0 : JSON.string($0).encoded }.joined(
+        separator: isPlain ? "=" : ": ")
+    }.joined(separator: "\n")
   }
 
   func moment(_ name: String) throws(Failure) -> Instant? {

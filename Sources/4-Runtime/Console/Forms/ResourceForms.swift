@@ -21,9 +21,7 @@ enum ResourceForms<Resource: EditableResource> {
 
   static func edit(_ visit: RequestContext) async throws -> Form {
     let stored = try await Resource.find(visit)
-    let rows = Resource.rows(for: stored).filter {
-      $0.path != "labels" || FormValues.canEdit(stored.labels)
-    }
+    let rows = Resource.rows(for: stored)
     var form = Form(
       "Edit \(Resource.displayNoun) \(stored.name)", rows.map { $0.field(stored) }, visit,
       back: stored.link)

@@ -109,15 +109,7 @@ enum JobEditor {
     if !job.schedule.isEmpty, job.zone.isEmpty { shown.zone = "UTC" }
     // A policy that sets no backoff field has the default jitter.
     if !job.setsWaits { shown.retry.orEmpty.jitterPercent = defaultJitter }
-    // Some values do not survive a round trip through a form. Saving such a field would change
-    // lines that the user did not touch.
-    var isEditable = [
-      "labels": FormValues.canEdit(job.labels),
-      "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
-    ]
-    for (path, map) in Job.passwordMaps { isEditable[path] = FormValues.canEdit(job[keyPath: map]) }
-    var fields = JobRow.all.filter { isEditable[$0.path] ?? true }
-      .map { hidingPasswords($0.field(shown)) }
+    var fields = JobRow.all.map { hidingPasswords($0.field(shown)) }
     fields.insert(ParametersField.field(job), at: fields.prefix(while: \.group.isEmpty).count)
     return fields
   }

@@ -41,6 +41,16 @@ extension FormRow<Job> {
     }
   }
 
+  /// Returns an equivalent regular expression in which the line breaks are escapes.
+  static func oneLine(pattern: String) -> String {
+    var isEscaped = false
+    return pattern.unicodeScalars.map { scalar in
+      defer { isEscaped = scalar == "\\" && !isEscaped }
+      guard scalar == "\n" || scalar == "\r" else { return String(scalar) }
+      return (isEscaped ? "" : "\\") + (scalar == "\n" ? "n" : "r")
+    }.joined()
+  }
+
   private static func handWritten(_ info: FieldInfo) -> JobRow? {
     switch info.path {
     case "command": exact(info.path, \.command, info.flag, info.label, 3, hint: info.help)
@@ -55,7 +65,8 @@ extension FormRow<Job> {
     // An empty field means the default, so a jitter of 0 must be shown.
     case "retry.jitter_percent": number(for: info, \.retry.orEmpty.jitterPercent, zero: "0")
     // Spaces around a regular expression are part of it.
-    case "masking.rules": lines(for: info, \.masking.orEmpty.rules, text: { $0 }, parse: { $0 })
+    case "masking.rules":
+      lines(for: info, \.masking.orEmpty.rules, text: { oneLine(pattern: $0) }, parse: { $0 })
     case "notify.to":
       list(
         info.path, \.notify.orEmpty.to, info.flag, info.label,

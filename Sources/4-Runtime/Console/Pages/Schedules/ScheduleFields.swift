@@ -81,13 +81,10 @@ struct ScheduleFields: Sendable {
   let base: Schedule
   var input = PayloadInput()
 
-  /// The rows of the form, without the fields whose values would not survive a round trip through a
-  /// browser.
   private var rows: [Row] {
-    let contents = Self.contents.filter { $0.path != "labels" || FormValues.canEdit(base.labels) }
-    return Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and queued runs")
+    Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and queued runs")
       + Self.exclusions.under("Holidays and exclusions")
-      + contents.under("Other settings")
+      + Self.contents.under("Other settings")
   }
 
   var fields: [Field] {

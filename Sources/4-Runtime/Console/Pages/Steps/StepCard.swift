@@ -60,19 +60,14 @@ struct StepCard: Hashable, Sendable {
       case .undoes: step.undoesText
       case .retryDelay: step.retryDelay?.exact ?? ""
       case .user: step.user
-      case .environment: FormValues.text(of: stored.environment.map(Self.shown))
+      case .environment: FormValues.text(of: Passwords.hiding(inVariables: stored.environment))
       case .secrets: step.secrets.map(\.text).joined(separator: "\n")
       case .launcher: step.launcher
-      case .launcherOptions: FormValues.text(of: stored.launcherOptions.map(Self.shown))
+      case .launcherOptions:
+        FormValues.text(of: Passwords.hiding(inVariables: stored.launcherOptions))
       case .renamedFrom: ""
       }
     }
-  }
-
-  /// Hides a password, and also a value that a line of a form cannot hold.
-  private static func shown(_ pair: Label) -> Label {
-    let value = Passwords.hiding(pair.value, named: pair.key)
-    return Label(pair.key, FormValues.canEdit([pair]) ? value : Masker.marker)
   }
 
   static func path(_ index: Int, _ part: Part) -> String { "steps[\(index)].\(part.rawValue)" }
@@ -159,7 +154,7 @@ struct StepCard: Hashable, Sendable {
   }
 
   private func pairs(_ part: Part, _ stored: [Label], _ index: Int) throws(Failure) -> [Label] {
-    let (field, shown) = (Self.path(index, part), stored.map(Self.shown))
+    let (field, shown) = (Self.path(index, part), Passwords.hiding(inVariables: stored))
     return try FormValues.labels(in: self[part], field: field).map { pair throws(Failure) in
       if let known = shown.firstIndex(of: pair) { return stored[known] }
       guard shown != stored, pair.value.contains(Masker.marker) else { return pair }
