@@ -10,6 +10,7 @@ struct LogArchiveTests {
   /// The objects of all buckets, by URL.
   private var objects: [String: Bytes] = [:]
   private var down: Set<String> = []
+  private var lost: String?
   private var cluster = "first"
 
   init() {
@@ -113,6 +114,7 @@ struct LogArchiveTests {
         let url = node.machine.logLocations[block.bucket]?.url ?? ""
         let object = try #require(objects["\(url)/\(block.object)"])
         fetched[block.hash] = Bytes(object[block.offset...].prefix(block.size))
+        if block.object == lost { fetched[block.hash] = block.substitute(saying: "lost") }
       }
       guard bytes.last == 0 else { continue }
       let page = try ListLogsResponse(decoding: Bytes(bytes.dropLast()))
@@ -128,6 +130,19 @@ struct LogArchiveTests {
   private var isClean: Bool {
     objects.isEmpty && node.machine.logArchive.buckets.allSatisfy { $0.objects == 0 }
       && [Keys.Kind.logBlock, .logQueue, .logTrash].allSatisfy { node.records($0).isEmpty }
+  }
+
+  @Test(arguments: [false, true])
+  mutating func aLostObjectDoesNotHideTheOtherParts(tail: Bool) throws {
+    node.flowJob("flow", ["a": [], "b": []])
+    let id = try run("flow", chunks: 8, bytes: 9_000)
+    use("one")
+    try settle()
+    lost = node.records(.logBlock).first.flatMap(LogBlock.decode)?.object
+    let found = try pages(id, size: 5, tail: tail, parts: true)
+    let texts = found.flatMap(\.lines).map(\.text)
+    #expect(texts.count { $0.hasSuffix("x") } == 8)
+    #expect(texts.contains("lost") && found.contains { $0.truncated })
   }
 
   @Test(arguments: ["a", "flow"])

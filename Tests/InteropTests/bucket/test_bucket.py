@@ -1,5 +1,6 @@
 """Logs of a three-node cluster in SeaweedFS."""
 
+import json
 import signal
 import unittest
 import urllib.request
@@ -63,6 +64,9 @@ class Bucket(unittest.TestCase):
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url) as response:
             return response.read().decode()
 
+    def get(self, execution):
+        return json.loads(self.page(f"api/v1/executions/{execution}"))
+
     def status(self):
         return self.ctl("status", statuses=None)
 
@@ -89,6 +93,20 @@ class Bucket(unittest.TestCase):
         self.weed.send("DELETE", name)
         self.assertIn("NoSuchKey", self.read_error(execution))
         self.assertIn("NoSuchKey", self.page(f"executions/{execution}"))
+
+    def test_a_missing_object_does_not_hide_the_other_steps(self):
+        steps = [f"--step={name} -- seq -f line-%0100g 800" for name in "ab"]
+        self.ctl("job", "create", "both", *steps)
+        run = self.ctl("run", "both", "-o", "name").strip()
+        eventually("its end", lambda: self.get(run)["state"] == "COMPLETED")
+        parts = self.ctl("execution", "list", "--filter", f'parent = "{run}"', "-o", "name").split()
+        lost, _ = map(self.uploaded, parts)
+        self.uploaded(self.run_job())
+        self.weed.send("DELETE", lost)
+        for flags in [], ["--follow"]:
+            text = self.ctl("execution", "logs", run, *flags)
+            self.assertEqual(lines(text), LINES)
+            self.assertIn("NoSuchKey", text)
 
     def test_a_silent_bucket_fails_a_read_before_the_client_gives_up(self):
         self.weed.process.send_signal(signal.SIGSTOP)

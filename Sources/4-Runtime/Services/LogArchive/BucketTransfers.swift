@@ -40,7 +40,7 @@ final class BucketTransfers {
     }
   }
 
-  /// Stops at the first failure, which then also stands for the remaining requests.
+  /// Stops at the first failure other than a lost object. That failure also stands for the remaining requests.
   private static func perform(
     _ works: [Work], connect: @escaping @Sendable () throws -> BucketClient
   ) async -> [Outcome] {
@@ -49,7 +49,13 @@ final class BucketTransfers {
         var results: [Outcome] = []
         do {
           let client = try connect()
-          for work in works { results.append(.success(try work(client))) }
+          for work in works {
+            do {
+              results.append(.success(try work(client)))
+            } catch let problem as BucketClient.Problem where problem.isLoss {
+              results.append(.failure(problem))
+            }
+          }
         } catch { results.append(.failure(error as? BucketClient.Problem ?? .init("\(error)"))) }
         caller.resume(returning: results)
       }

@@ -40,13 +40,27 @@ final class LogReader {
         for (block, outcome) in zip(blocks, outcomes) {
           do throws(BucketClient.Problem) {
             cache.blocks[block.hash] = try outcome.get()
-          } catch { return finish(.failure(block.failure(error, in: locations[block.bucket]))) }
+          } catch {
+            let failure = block.failure(error, in: locations[block.bucket])
+            guard error.isLoss, query.showsLosses else { return finish(.failure(failure)) }
+            // The substitute is not cached, because the object may be restored.
+            query.logBlocks?[block.hash] = block.substitute(saying: failure.message)
+            continue
+          }
           cache.bytes += block.size
           query.logBlocks?[block.hash] = cache.blocks[block.hash]
         }
         self.query(query, .stale, for: call, completion: completion)
       }
     }
+  }
+}
+
+extension Query {
+  /// Whether a lost object becomes a system line, so that it does not hide the logs of the other parts.
+  fileprivate var showsLosses: Bool {
+    guard let request = try? ListLogsRequest(decoding: body) else { return false }
+    return (kind == .jointLog || request.parts) && request.stream == .unspecified
   }
 }
 

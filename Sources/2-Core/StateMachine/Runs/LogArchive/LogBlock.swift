@@ -1,3 +1,4 @@
+import Messages
 package import Units
 
 /// Points to consecutive log chunks in a range of an object. Its key is that of the last chunk, under
@@ -34,6 +35,16 @@ package struct LogBlock: Sendable {
       bucket: record.number(), object: record.text(), offset: record.count(), size: record.count(),
       hash: record.content(), chunks: record.count(), firstKey: record.blob())
     return record.isDamaged ? nil : block
+  }
+
+  /// Returns the contents to read instead of a lost block: one chunk, whose only line is `text`.
+  package func substitute(saying text: String) -> Bytes {
+    var chunk = RecordWriter()
+    chunk.byte(1)
+    // These are the chunk's size, and its dropped bytes, which mark the page as truncated.
+    for number in [0, size] { chunk.number(number) }
+    chunk.blob(LogLines(lines: [LogLine(stream: .system, text: text)]).encoded())
+    return StoreRecord.encode([StoreRecord(key: firstKey, value: chunk.bytes)])
   }
 
   /// Returns the blocks that a query still needs, or none if it has its response. See `withMovedLogs`.

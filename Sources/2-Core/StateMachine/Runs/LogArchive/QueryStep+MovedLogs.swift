@@ -62,10 +62,13 @@ private struct ChunkScan {
       guard count < limit, size < bytes, let block = LogBlock.decode(pointer),
         block.firstKey.lexicographicallyPrecedes(range.upper)
       else { continue }
+      let own = fetched[block.hash].flatMap { StoreRecord.list($0[...]) }
+      // The substitute for a lost block is smaller than its pointer says.
+      let (number, length) = (own?.count ?? block.chunks, fetched[block.hash]?.count ?? block.size)
       // Most of the first block may be outside the range. A chunk's framing takes at most 8 bytes.
-      if index > 0 { (count, size) = (count + block.chunks, size + block.size - 8 * block.chunks) }
+      if index > 0 { (count, size) = (count + number, size + length - 8 * number) }
       if fetched[block.hash] == nil { missing.append(pointer) }
-      moved += fetched[block.hash].flatMap { StoreRecord.list($0[...]) } ?? []
+      moved += own ?? []
     }
     guard !moved.isEmpty else { return }
     let stored = Set(chunks.map(\.key))
