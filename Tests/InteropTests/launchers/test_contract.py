@@ -51,6 +51,15 @@ class Contract(unittest.TestCase):
 
         return worker.wait_until(f"the execution has {field}", probe, 90)
 
+    def test_a_worker_names_what_it_cannot_declare(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        for number in range(41):
+            (folder / f"l{number:02}").write_text("#!/bin/sh\n# carillon-supports: stop-on-host\n")
+            (folder / f"l{number:02}").chmod(0o755)
+        worker = self.cluster.add_worker("crowded", "--worker-launchers", folder, "--drain", "1")
+        self.addCleanup(worker.stop)
+        worker.wait_for("does not declare l40, l")
+
     def test_checks_outcomes_and_corrections_reach_the_cluster(self):
         worker = self.worker("only").wait_for("its check failed: exit code 1: no engine")
         report = (

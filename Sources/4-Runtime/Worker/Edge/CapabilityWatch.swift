@@ -1,4 +1,5 @@
 import Functions
+import Logging
 import Messages
 import NIOCore
 import NIOPosix
@@ -20,6 +21,8 @@ final class CapabilityWatch {
   private var fixedFeatures: [String] = []
   private let findLaunchers: @Sendable () -> [LauncherHeader]
   private var launchers: [LauncherHeader] = []
+  /// The launchers and traits that exceed the limits.
+  private var omitted: [String] = []
   private let checks: LauncherChecks
   private let runsCommands: Bool
   private let demandsSandbox: Bool
@@ -109,10 +112,17 @@ final class CapabilityWatch {
   }
 
   private func offerLaunchers() {
-    let working = launchers.filter(checks.works)
+    let working = launchers.prefix(LauncherCatalog.maxLaunchers).filter(checks.works)
     let names = working.map { LauncherName.feature(of: $0.name) }
     // The cluster accepts 64 features. A launcher is safe to use without its traits, so they come last.
-    own.features = Array((fixedFeatures + names + working.flatMap(\.traits)).prefix(64))
+    let all = fixedFeatures + names + working.flatMap(\.traits)
+    own.features = Array(all.prefix(64))
+    let rest = launchers.dropFirst(LauncherCatalog.maxLaunchers).map(\.name) + all.dropFirst(64)
+    if exchange(&omitted, with: rest) != rest, !rest.isEmpty {
+      let list = rest.prefix(20).joined(separator: ", ") + (rest.count > 20 ? ", …" : "")
+      checks.logger.warning(
+        "too many launchers, so this worker does not declare \(list): remove the unused launchers")
+    }
     announceIfDifferent()
   }
 

@@ -58,9 +58,8 @@ public struct LauncherCatalog: Sendable {
       return folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
     }
     let names = Set(directories.flatMap(HostFiles.names(in:))).sorted()
-    let usable = names.compactMap(header(of:)).filter { header in
+    return names.compactMap(header(of:)).filter { header in
       header["requires"].allSatisfy { $0.contains { isInstalled($0, for: header.name) } }
     }
-    return Array(usable.prefix(Self.maxLaunchers))
   }
 }

@@ -7,7 +7,7 @@ import Units
 final class LauncherChecks {
   private let options: WorkerOptions
   private let processes: StopProcesses
-  private let logger: Logger
+  let logger: Logger
   /// A launcher may work for only one of the users as which jobs can run.
   private let users: ArraySlice<String>
   private var nextTimes: [String: Monotonic] = [:]
