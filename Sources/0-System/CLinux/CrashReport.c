@@ -116,9 +116,15 @@ void carillon_report_crashes(void) {
   for (size_t index = 0; index < sizeof numbers / sizeof *numbers; index++) {
     struct sigaction current;
     if (sigaction(numbers[index], NULL, &current) == 0 && current.sa_handler == SIG_DFL) {
-      signal(numbers[index], on_crash);
+      struct sigaction action = {.sa_handler = on_crash, .sa_flags = SA_ONSTACK | SA_RESTART};
+      sigaction(numbers[index], &action, NULL);
     }
   }
+}
+
+void carillon_report_stack_overflow(void) {
+  stack_t stack = {.ss_sp = malloc(128 << 10), .ss_size = 128 << 10};
+  if (stack.ss_sp) sigaltstack(&stack, NULL);
 }
 
 static void on_abort(int number) {

@@ -1,3 +1,4 @@
+import CLinux
 import GRPC
 import Logging
 import NIOCore
@@ -24,6 +25,7 @@ struct NodeService: Service {
     // The replica, the server and all connections run on this single event loop.
     let polls = PollCounter()
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: polls)
+    group.next().execute { carillon_report_stack_overflow() }
     let tracing = RunningTraces(settings.traces, instance: settings.options.name, logger: logger)
     var options = settings.options
     tracing.attach(to: &options)

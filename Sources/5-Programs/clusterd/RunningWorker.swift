@@ -1,4 +1,5 @@
 import Archives
+import CLinux
 import Client
 import GRPC
 import Logging
@@ -43,6 +44,7 @@ final class RunningWorker: Sendable {
     let pool = NIOThreadPool(numberOfThreads: 1)
     pool.start()
     let loop = group.next()
+    loop.execute { carillon_report_stack_overflow() }
     let finished = loop.makePromise(of: Void.self)
     let trial = loop.makePromise(of: Void.self)
     let running: RunningWorker

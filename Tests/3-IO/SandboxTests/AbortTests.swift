@@ -54,6 +54,24 @@ struct AbortTests {
     #expect(output.contains("]\nThread \"bystander\":\n"))
   }
 
+  @Test func stackOverflowIsReported() async {
+    let result = await #expect(
+      processExitsWith: .signal(SIGSEGV), observing: [\.standardErrorContent]
+    ) {
+      signal(SIGSEGV, SIG_DFL)
+      carillon_report_crashes()
+      carillon_report_stack_overflow()
+      AbortTests.descend()
+    }
+    let output = String(decoding: result?.standardErrorContent ?? [], as: UTF8.self)
+    #expect(output.contains("*** Program crashed: signal 11 ***"))
+  }
+
+  private static func descend() {
+    if getpid() > 0 { descend() }
+    sched_yield()
+  }
+
   /// Names the calling thread.
   private static func name(_ name: String) {
     let file = unsafe open("/proc/thread-self/comm", O_WRONLY)

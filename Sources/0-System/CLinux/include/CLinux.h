@@ -294,6 +294,9 @@ void carillon_name_thread(const char *name);
 // Swift's own backtracer, which exists only where a toolchain is installed, keeps its signals.
 void carillon_report_crashes(void);
 
+// Gives the calling thread a spare stack, on which its own overflow can be reported. It is never freed.
+void carillon_report_stack_overflow(void);
+
 // Installs a handler that explains aborts. If a thread whose name begins with `prefix` (at most 15
 // bytes) aborts, the process writes `sentence` (at most 511 bytes) to standard error and exits with
 // `status`. Other aborts are crashes. Both strings are copied. Call this once, before such threads
