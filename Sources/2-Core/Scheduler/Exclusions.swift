@@ -104,6 +104,9 @@ public struct Exclusions: Sendable {
       if count == 0 { plan.note = cause.note }
       plan.end = next.end
     }
+    if plan.end != .distantFuture, stretch(from: plan.end).cause != nil {
+      plan.note += (plan.note.isEmpty ? "" : "; ") + "another window follows immediately"
+    }
     return plan
   }
 }

@@ -28,6 +28,12 @@ extension SchedulingLeader {
 @Suite struct ExclusionTests {
   private static let night = ExclusionWindow(cron: "0 2 * * *", span: .hours(3))
 
+  @Test(arguments: [("0 2 * * *", ""), ("0 * * * *", "another window follows immediately")])
+  func aPlanSaysIfItsEndDoesNotOpenTheQueue(cron: String, note: String) {
+    let windows = Exclusions([ExclusionWindow(cron: cron, span: .hours(1))]) { _ in nil }
+    #expect(windows.plan(at: hour(0)).note == note)
+  }
+
   private static func hourly(_ calendar: Calendar, _ change: (inout Schedule) -> Void = { _ in })
     throws -> SchedulingLeader
   {
