@@ -71,6 +71,31 @@ import Units
     #expect(node.placeAll() == ["a@new"])
   }
 
+  @Test(arguments: [10, 11] as [UInt32], [false, true])
+  func newKeysWarnThatLiveExecutionsKeepTheirs(version: UInt32, isSet: Bool) throws {
+    var node = cluster(version: version)
+    func warns(limit: UInt32, pointer: String) throws -> Bool {
+      var job = Job(name: "a", handler: "a")
+      job.concurrency.orEmpty.limitPerKey = limit
+      job.concurrency.orEmpty.keyPointer = pointer
+      let answer =
+        isSet
+        ? node.send(.applyJobs, ApplyJobsRequest(jobs: [job])).message(ApplyJobsResponse.self)?
+          .items.first?.after
+        : node.send(.updateJob, UpdateJobRequest(job: job)).message(Job.self)
+      return try #require(answer).warnings.contains { $0.contains("keep the keys") }
+    }
+    #expect(try !warns(limit: 1, pointer: "/a"))
+    _ = node.enqueue("a")
+    let changes: [(UInt32, String, Bool)] = [
+      (2, "/a", false), (2, "/b", true), (0, "", false), (1, "", true),
+    ]
+    for (limit, pointer, isNew) in changes {
+      let found = try warns(limit: limit, pointer: pointer)
+      #expect(found == (isNew && version > 10))
+    }
+  }
+
   @Test func runWithItsOwnPlacementStays() throws {
     var node = cluster()
     let id = try #require(node.enqueue("a") { $0.placement = Placement(required: "host:*") })

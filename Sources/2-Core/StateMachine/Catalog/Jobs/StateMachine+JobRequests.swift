@@ -97,6 +97,7 @@ extension StateMachine {
     var warnings =
       omissions(of: request, from: before, slot)
       + Rendering.warnings(aboutMoving: slot, to: merged, in: self)
+    warnings += self.warnings(aboutKeysOf: slot, changingTo: merged)
     if restored != nil, scheduleSet == nil {
       warnings.append(Warning(.schedulesNotRestored, message: JobRevision.partialRollbackWarning))
     }

@@ -219,7 +219,9 @@ extension StateMachine {
     if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
-    let moves = Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
+    let effects =
+      Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
+      + warnings(aboutKeysOf: slot, changingTo: plan.message)
     let restores = jobs[job: slot].deletion == .orphaning
     if restores {
       (item.change, item.changedFields) = (.created, plan.scheduleSet?.changedFields ?? [])
@@ -244,7 +246,7 @@ extension StateMachine {
       }
       item.after = Rendering.job(self, slot)
     }
-    item.after?.codedWarnings += moves
+    item.after?.codedWarnings += effects
     if version.follows(.jobOwnersAreShown), !oldOwner.isEmpty, owner != oldOwner {
       let text =
         """

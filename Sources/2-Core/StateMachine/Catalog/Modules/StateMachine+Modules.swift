@@ -56,6 +56,10 @@ extension StateMachine {
     let broken = warnings(
       aboutRemoving: omitted, beside: module.definitions.map(\.name), for: command.principal)
     response.codedWarnings += omitted.compactMap { broken[$0] }
+    for item in plan.items {
+      guard let slot = item.slot else { continue }
+      response.codedWarnings += warnings(aboutKeysOf: slot, changingTo: item.definition.message)
+    }
     if request.validateOnly {
       response.module = Rendering.module(module)
       return answer(output) { response.encoded() }

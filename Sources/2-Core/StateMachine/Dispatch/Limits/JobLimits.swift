@@ -56,6 +56,30 @@ extension LiveExecution {
 }
 
 extension StateMachine {
+  /// Warns that live executions keep their keys, because apply cannot read their stored payloads. Call
+  /// it before the change.
+  func warnings(aboutKeysOf job: Int32, changingTo new: Job) -> [Warning] {
+    guard version.follows(.keyChangesWarn), jobs[job: job].live > 0 else { return [] }
+    let old = jobs[version: jobs[job: job].current].definition.message
+    func keySources(_ job: Job) -> [String?] {
+      let (own, rate) = (job.concurrency.orEmpty, job.rate.orEmpty.keyPointer)
+      let hasKey = own.limitPerKey > 0 || !own.keyPointer.isEmpty
+      return [hasKey ? own.keyPointer : nil, rate.isEmpty ? nil : rate]
+    }
+    let effects = [
+      ("concurrency", "they can exceed the concurrency limit per key"),
+      ("rate", "they do not count toward the rates of their new keys"),
+    ]
+    let (before, after) = (keySources(old), keySources(new))
+    return effects.indices.filter { after[$0] != nil && after[$0] != before[$0] }.map {
+      let text = """
+        the unfinished executions of job '\(jobs[job: job].name)' keep the keys with which they \
+        were created, so \(effects[$0].1): let them finish, or cancel them and run them again
+        """
+      return Warning(.fieldWithoutEffect, about: effects[$0].0, message: text)
+    }
+  }
+
   /// Returns a request's limit options, with the keys that the job extracts from the payload added.
   func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
     guard version.follows(.startLimits), let limits = jobs[job: job].limits else { return given }
