@@ -164,6 +164,31 @@ class Parameters(NodeCase):
             self.assertIn("got", self.next_run("apart"))
             self.assertIn(expected, self.next_run("plain"))
 
+    def test_an_invalid_item_of_a_result_fails_before_it_starts(self):
+        command = {"command": "echo got-$(cat)"}
+        for name, body in ("one", command), ("many", {"steps": [command | {"name": "a"}]}):
+            self.api.ok("POST", "/jobs", body | {"name": name, "payloadSchema": {"maximum": 1}})
+            steps = [
+                {"name": "find", "command": "echo '[1, 2]' >&3"},
+                {"name": name, "job": name, "needs": ["find"], "forEach": "/results/find"},
+            ]
+            steps[1]["parallel"] = 1
+            self.api.ok("POST", "/jobs", {"name": f"each-{name}", "steps": steps})
+            run = self.ended(self.execute(f"each-{name}", {}))["id"]
+            self.assertIn("got-1", self.output("logs", run))
+            self.assertNotIn("got-2", self.output("logs", run))
+            listed = self.output("execution", "get", run, "-o", "json")
+            self.assertNotEqual(json.loads(listed)["state"], "COMPLETED")
+
+    def test_new_keys_warn_about_waiting_executions(self):
+        job = {"name": "keyed", "command": "true"}
+        self.ctl("module", "apply", self.module([job]))
+        self.ctl("run", "keyed", "--delay", "1h")
+        job |= {"concurrencyPerKey": 1, "concurrencyPointer": "/a"}
+        self.assertIn("keep the keys", self.output("module", "apply", self.module([job])))
+        job["concurrencyPerKey"] = 2
+        self.assertNotIn("keep the keys", self.output("module", "apply", self.module([job])))
+
     def test_all_parts_of_an_approved_run_get_the_approved_values(self):
         self.worker("h2", "--label", "host=h2", "--worker-path", PATH)
         steps = [f"plain -- {SHOW}", f'own {{"wait": 1}} -- {SHOW}', "restart"]

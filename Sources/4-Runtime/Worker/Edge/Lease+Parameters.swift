@@ -6,7 +6,9 @@ import Units
 struct InvalidParameters: Error, CustomStringConvertible {
   let description: String
 
-  fileprivate init(_ detail: String) { description = "invalid parameters: \(detail)" }
+  fileprivate init(_ detail: String, noun: String = "parameters") {
+    description = "invalid \(noun): \(detail)"
+  }
 }
 
 extension Lease {
@@ -14,6 +16,7 @@ extension Lease {
   /// defaults. A deploy may have added defaults since the execution was created.
   func resolveParameters() throws(InvalidParameters) -> (variables: [Label], payload: Bytes) {
     guard let launch, let own = JobParameters(schema: launch.parameterSchema) else {
+      try validateItem()
       try validateValuesOfFlows()
       return ([], payload)
     }
@@ -32,6 +35,16 @@ extension Lease {
         "the environment or a secret of job '\(job)' also sets '\(name)': rename one of the two")
     }
     return (own.variables(for: values), own.addingDefaults(to: payload, contentType: contentType))
+  }
+
+  /// A job without parameters gets its schema only if the payload is an item of a list.
+  private func validateItem() throws(InvalidParameters) {
+    guard let source = launch?.parameterSchema, !source.isEmpty else { return }
+    var budget = WorkBudget(units: 100_000_000)
+    let found = try? Schema(parsing: source).mismatches(of: JSON(parsing: payload), budget: &budget)
+    guard found?.isEmpty != true else { return }
+    let detail = found.map(Self.text) ?? "the payload schema cannot be enforced: simplify it"
+    throw InvalidParameters("for job '\(job)', \(detail)", noun: "item")
   }
 
   private func validateValuesOfFlows() throws(InvalidParameters) {
@@ -59,9 +72,12 @@ extension Lease {
       throw InvalidParameters("validating the payload of \(owner) takes too long")
     }
     guard !found.isEmpty else { return values }
-    let sentences = found.prefix(3).map {
+    throw InvalidParameters("for \(owner), \(Self.text(of: found))")
+  }
+
+  private static func text(of mismatches: [Mismatch]) -> String {
+    mismatches.prefix(3).map {
       ($0.pointer.isEmpty ? "the payload" : String($0.pointer.dropFirst())) + " " + $0.message
-    }
-    throw InvalidParameters("for \(owner), \(sentences.joined(separator: "; "))")
+    }.joined(separator: "; ")
   }
 }

@@ -45,6 +45,25 @@ extension StateMachine {
     }
   }
 
+  /// Returns the job's payload schema if the execution's payload is an item of a list, or else nothing.
+  /// `Services` has not seen the items that come from a result or an event.
+  func itemSchema(of slot: Int32) -> Bytes {
+    var part = executions[slot]
+    while let options = part.options.flow, options.isWholeRun, let index = options.memberIndex,
+      let member = flows[options.parent]?.members.dropFirst(index).first, member.kind != .children
+    {
+      if member.kind == .items, !options.isCommandStep {
+        return jobs[version: part.version].definition.message.payloadSchema
+      }
+      // The hosts and the command steps of an item inherit its payload.
+      guard member.input.isEmpty || member.kind == .items,
+        let parent = parentExecution(of: options.parent), parent.job == part.job
+      else { break }
+      part = parent
+    }
+    return []
+  }
+
   /// Returns the schemas of the flows with parameters that have passed their payload on to an execution
   /// of another job. A flow has no attempt in which its own values could be validated.
   func flowParameterSchemas(of slot: Int32) -> [Bytes] {

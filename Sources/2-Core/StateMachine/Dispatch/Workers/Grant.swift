@@ -53,7 +53,7 @@ public struct Grant: Hashable, Sendable {
   var results: Boxed<ResultPage>?
   var workspace: Boxed<SharedWorkspace>?
   var launchID: Boxed<String>?
-  /// The job's payload schema, which is empty without parameters, followed by those of its flows.
+  /// The job's payload schema, if it has parameters or runs an item, followed by those of its flows.
   var parameterSchemas: [Bytes] = []
   /// The payload of a part that refers to its run's. The run's records may already have been deleted.
   var runPayload: Bytes?

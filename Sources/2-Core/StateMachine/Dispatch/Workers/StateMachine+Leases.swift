@@ -113,8 +113,8 @@ extension StateMachine {
     if let own = parameters(ofVersion: version) {
       grant.parameterSchemas = [own.source] + flowParameterSchemas(of: slot)
     } else if !flows.isEmpty {
-      let inherited = flowParameterSchemas(of: slot)
-      if !inherited.isEmpty { grant.parameterSchemas = [[]] + inherited }
+      let (own, inherited) = (itemSchema(of: slot), flowParameterSchemas(of: slot))
+      if !own.isEmpty || !inherited.isEmpty { grant.parameterSchemas = [own] + inherited }
     }
     if !flows.isEmpty {
       grant.results = resultPage(for: slot).map(Boxed.init)
