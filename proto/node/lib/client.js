@@ -155,12 +155,22 @@ class Client {
   /** @type {types.Client["applyJob"]} */
   async applyJob(name, { replace, ...options } = {}) {
     const { fields, call } = split(options);
-    const found = replace ? undefined : await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
-    const { items } = await this.call("ApplyJobs", { jobs: [merged(jobOf(name, fields), found)] }, call);
-    const job = /** @type {api.Job} */ (items[0].after);
-    job.warnings.forEach(this.#caller.warn);
-    takeRecord(job);
-    return job;
+    let found = replace ? undefined : await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
+    let version = found?.version;
+    // ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
+    for (let isRepair = false; ; isRepair = true) {
+      const [item] = (await this.call("ApplyJobs", { jobs: [merged(jobOf(name, fields), found)] }, call)).items;
+      const job = /** @type {api.Job} */ (item.after);
+      job.warnings.forEach(this.#caller.warn);
+      takeRecord(job);
+      if (replace || item.change !== "UPDATED" || item.before?.version === version) return job;
+      [found, version] = [item.before, job.version];
+      if (isRepair) {
+        const advice = `compare its versions ${found?.version} and ${version}`;
+        this.#caller.warn(`job '${name}' was edited while it was being applied, and the edit may be lost: ${advice}`);
+        return job;
+      }
+    }
   }
 
   /** @type {types.Client["ensureJob"]} */

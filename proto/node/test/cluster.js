@@ -113,6 +113,24 @@ test("a job can have the maximum number of labels", async () => {
   assert.deepEqual([{ ...job.labels }, job.schedule], [labels, ""]);
 });
 
+test("applyJob keeps an edit between its read and its write, or warns", async (t) => {
+  const warnings = [];
+  const client = new Client({ onWarning: (text) => warnings.push(text) });
+  await client.applyJob("raced", { retries: 1 });
+  const [call, limits] = [client.call.bind(client), [2]];
+  t.mock.method(client, "call", async (method, ...rest) => {
+    const concurrency = method === "ApplyJobs" && limits.shift();
+    const edit = { job: { name: "raced", concurrency }, updateMask: { paths: ["concurrency"] } };
+    if (concurrency) await call("UpdateJob", edit);
+    return call(method, ...rest);
+  });
+  const job = await client.applyJob("raced", { retries: 2 });
+  assert.deepEqual([job.retry.retries, job.concurrency?.limit], [2, 2]);
+  limits.push(3, 4);
+  await client.applyJob("raced", { retries: 1 });
+  assert.match(warnings.join(), /the edit may be lost/);
+});
+
 test("applyJob removes an option that ensureJob has set", async () => {
   assert.deepEqual({ ...(await client.ensureJob("ensured", { schedule: "@yearly" })).labels }, {});
   assert.equal((await client.applyJob("ensured")).schedule, "");
