@@ -156,6 +156,56 @@ extension SingleNode {
     #expect(node.obstacle() == (isAllowed ? nil : .freeze))
   }
 
+  @Test mutating func holdPreventsTheRenameUntilItEnds() throws {
+    _ = node.enqueue("a")
+    let grants = node.dispatch(node.machine.allSessions.map(\.id))
+    let grant = try #require(grants.first)
+    var fail = Fail(execution: grant.execution.text, token: grant.token.rawValue)
+    fail.next = .hold(Hold(scope: .job, span: .seconds(5)))
+    node.send(.fail, FailExecutionRequest(fail: fail), session: grant.session)
+    #expect(node.obstacle() == .hold)
+    node.tick(after: .seconds(6))
+    #expect(node.obstacle() == nil)
+  }
+
+  @Test mutating func operationThatSelectsTheJobPreventsTheRenameUntilItEnds() throws {
+    _ = node.enqueue("a")
+    let operation = try node.start(OperationSpec(.cancel, where: "job = a"))
+    #expect(node.obstacle() == .operation)
+    try node.proceed(operation)
+    #expect(node.obstacle() == nil)
+  }
+
+  @Test mutating func requeuedChildRunsTheRenamedJob() throws {
+    node.send(.createJob, CreateJobRequest(job: Job(name: "p").running("parent")))
+    let run = node.enqueue("p") { $0.children = [EnqueueRequest(job: "a")] }
+    #expect(try node.drainCommands(failing: "v1") == ["v1"])
+    #expect(node.obstacle() == nil)
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    #expect(node.repeatFlow(run).reason == nil)
+    #expect(try node.drainCommands() == ["v1", "parent"])
+  }
+
+  @Test mutating func runnerDoesNotSeeTheCommandOfAnEarlierHolderOfTheName() throws {
+    var hidden = Job(name: "b").running("secret")
+    hidden.queue = "private"
+    node.send(.createJob, CreateJobRequest(job: hidden))
+    let (own, foreign) = (try node.runCommands(), try node.newExecution("b"))
+    node.cancel(foreign)
+    node.send(.deleteJob, DeleteJobRequest(job: "b"))
+    #expect(node.obstacle() == nil)
+    node.turnAccessOn()
+    node.grant("bob", .runner)
+    let viewer = Binding(principal: "bob", role: .viewer, queues: ["default"])
+    node.send(.createBinding, CreateBindingRequest(binding: viewer))
+    let commands = [own, foreign].map {
+      node.query(.executionDefinition, node.storedExecution($0.text), by: "bob")
+        .message(Job.self)?.command ?? ""
+    }
+    #expect(commands == ["v1", ""])
+    #expect(node.commandRun(by: foreign) == "secret")
+  }
+
   @Test mutating func namesInManifestsDoNotChange() {
     node.applyJob(#""steps":[{"name":"a"}]"#)
     #expect(node.obstacle() == .manifest)

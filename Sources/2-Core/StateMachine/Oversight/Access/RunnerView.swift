@@ -44,8 +44,8 @@ extension StateMachine {
       // `Services` has read the execution with the caller's permissions. The schema names its parameters.
       let run = try Execution(decoding: query.body)
       let definition = try step(query, runner.runnable, now: now)
-      return runner.viewed.shows(jobNamed: run.job, in: RecordID(.max))
-        ? definition : definition.map { (job: Job) in Job(payloadSchema: job.payloadSchema) }
+      let schema = definition.map { (job: Job) in Job(payloadSchema: job.payloadSchema) }
+      return try ifVisible(execution: run.id, to: runner.viewed, otherwise: schema) { definition }
     case .getExecution: execution = try GetExecutionRequest(decoding: query.body).execution
     case .getFlow: execution = try GetFlowRequest(decoding: query.body).execution
     case .listLogs, .jointLog: execution = try ListLogsRequest(decoding: query.body).execution
