@@ -37,6 +37,14 @@ public enum SupervisorReport: Hashable, Sendable {
   /// host.
   public static let controlGroups = "control groups"
 
+  /// The `ready` report without the reason why control groups enforce no limits. That reason differs
+  /// among a worker's supervisors, because a later one finds the earlier ones in its group.
+  public var protections: SupervisorReport {
+    guard case .ready(let enforced, let unenforced, let features) = self else { return self }
+    let missing = unenforced.filter { !$0.hasPrefix(Self.controlGroups) }
+    return .ready(enforced: enforced, unenforced: missing, features: features)
+  }
+
   public var encoded: Bytes {
     var writer = FrameWriter()
     switch self {

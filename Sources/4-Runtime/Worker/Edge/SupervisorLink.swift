@@ -87,10 +87,11 @@ final class SupervisorLink {
     }
     guard case .starting(let options, let first) = stage else { return }
     // An attempt must get the same isolation from every supervisor.
-    guard report == first ?? report else { return HostFiles.kill(child: pid) }
-    stage = .starting(options, ready: report)
+    let ready = first ?? report
+    guard report.protections == ready.protections else { return HostFiles.kill(child: pid) }
+    stage = .starting(options, ready: ready)
     if processes.count == options.supervisorCount || (try? addProcess(options)) == nil {
-      becomeReady(options, report)
+      becomeReady(options, ready)
     }
   }
 

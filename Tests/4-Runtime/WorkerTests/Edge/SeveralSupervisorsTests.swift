@@ -14,6 +14,16 @@ import Units
     #expect(options.supervisorCount == count)
   }
 
+  @Test func supervisorsMayDifferOnlyInWhyTheyHaveNoControlGroup() {
+    func protections(_ unenforced: String...) -> SupervisorReport {
+      SupervisorReport.ready(enforced: [], unenforced: unenforced, features: []).protections
+    }
+    let first = protections("control groups (control group /w is not delegated to the worker)")
+    let shared = "control groups (the worker shares control group /w with other processes)"
+    #expect(protections(shared) == first)
+    #expect(protections(shared, "sandbox (cannot use Landlock)") != first)
+  }
+
   @Test func commandsFollowTheirProcessAndTrialsGoToTheSlowest() {
     var routes = SupervisorRoutes()
     func route(_ command: SupervisorCommand) -> Int? { routes.route(command, among: 3) }
