@@ -20,7 +20,7 @@ struct ExecutionDeletion {
       guard case .success(let body) = answer.result,
         context.node.readMachine({ $0.denial(of: Command(header, body: body)) }) == nil
       else { return deleteRun() }
-      deletePage("", job: nil)
+      deletePage("", path: [])
     }
   }
 
@@ -30,26 +30,29 @@ struct ExecutionDeletion {
   }
 
   /// Deletes the parts on this page of the flow and on the later pages, and then the run.
-  /// - Parameter job: the run's job, or nil for the first page, which begins with the run.
-  private func deletePage(_ token: String, job: String?) {
+  /// - Parameter path: the jobs from the run down to the last node of the previous page.
+  private func deletePage(_ token: String, path: [String]) {
     let request = GetFlowRequest(execution: run, pageToken: token)
     context.node.query(Query(.getFlow, request.encoded()), for: call) { answer in
       guard let page = try? GetFlowResponse(decoding: answer.result.get()) else {
         return Self.mayContinue(after: answer) ? deleteRun() : call.finish(answer)
       }
-      let runJob = job ?? page.nodes.first?.execution?.job
+      var path = path
       let parts = page.nodes.compactMap { node -> String? in
+        path = Array(path.prefix(Int(node.depth)))
+        let parentJob = path.last
+        path.append(node.execution?.job ?? "")
         // A kept part belongs to an earlier run.
         guard node.depth > 0, !node.kept, let part = node.execution, part.endTime != nil else {
           return nil
         }
-        // `PartSweep` removes the run's own hosts, items and command steps in bulk.
+        // `PartSweep` removes the hosts, items and command steps of each deleted flow in bulk.
         let isChild = node.step.isEmpty && node.host.isEmpty && node.itemNumber == 0
-        return isChild || part.job != runJob ? part.id : nil
+        return isChild || part.job != parentJob ? part.id : nil
       }
       delete(parts: parts[...]) {
         if page.nextPageToken.isEmpty { return deleteRun() }
-        deletePage(page.nextPageToken, job: runJob)
+        deletePage(page.nextPageToken, path: path)
       }
     }
   }

@@ -129,11 +129,15 @@ class Flows(FlowCase):
 
         earlier, later = parts(first), parts(second)
         self.assertEqual((len(earlier), len(later - earlier)), (21, 2))
+
+        def stored():
+            ids = earlier | later | {alone}
+            return {one for one in ids if self.api.ask("GET", f"/executions/{one}").status != 404}
+
         for run, left in (second, earlier | {alone}), (first, {alone}):
             self.ctl("execution", "delete", run, "--yes")
-            for one in earlier | later | {alone}:
-                status = self.api.ask("GET", f"/executions/{one}").status
-                self.assertEqual(status, 200 if one in left else 404)
+            # The next round of retention removes the items.
+            eventually("the deletion", lambda left=left: stored() == left)
 
     def test_children_from_a_file_and_a_run_that_keeps_the_waves_of_its_job(self):
         self.host("hv1")
