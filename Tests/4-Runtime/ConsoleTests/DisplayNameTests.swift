@@ -44,6 +44,18 @@ import Testing
     #expect(DisplayName.problem(message) == expected)
   }
 
+  @Test(arguments: [
+    ("<b>: see 'clusterctl host list'.", "&lt;b&gt;: see LINK."),
+    (
+      "run 'clusterctl host add db1', or run: clusterctl host list -o name", "use LINK, or use LINK"
+    ),
+    ("run: clusterctl release", "run: clusterctl release"),
+  ])
+  func aCommandBecomesALinkIfTheConsoleHasItsPage(_ message: String, _ expected: String) {
+    let link = #"<a href="/hosts" target="_blank">the Hosts page</a>"#
+    #expect(HTML.advice(message).bytes == Array(expected.replacing("LINK", with: link).utf8))
+  }
+
   @Test func aConfirmationOmitsTheWarningsThatItsPageShows() {
     let warnings = WriteWarnings()
     warnings.add(["no server is set: run 'clusterctl notification setup'", "the queue is new"])

@@ -185,7 +185,7 @@ struct Form: Sendable {
         for violation in violations {
           let text = DisplayName.description(
             violation.description, of: failure, fields: values.fields)
-          remark += "<p>\(text)</p>"
+          remark += "<p>\(HTML.advice(text))</p>"
         }
       }
       if !violations.isEmpty, let failure, failure.reason == .filterSyntax {

@@ -45,7 +45,7 @@ extension HTML {
     }
     let remedy = DisplayName.description(failure.remedy, of: failure, fields: fields)
     return """
-      <p>\(DisplayName.message(of: failure, fields: fields))</p>\(mistake(failure, in: filter))\
+      <p>\(advice(DisplayName.message(of: failure, fields: fields)))</p>\(mistake(failure, in: filter))\
       \(if: !remedy.isEmpty, "<p>\(remedy)</p>")
       """
   }

@@ -53,7 +53,7 @@ extension HTML {
   }
 
   static func warnings(_ warnings: [String]) -> HTML {
-    HTML(warnings.map { callout(.warning, text(DisplayName.message($0))) })
+    HTML(warnings.map { callout(.warning, advice(DisplayName.message($0))) })
   }
 
   /// Returns links to the views of one page.
@@ -99,8 +99,13 @@ extension RequestContext {
     return #"<a class="button\#(if: isMain, " main")" href="\#(target)">\#(label)</a>"#
   }
 
+  /// Returns a button for a form that shows an action's plan, and then returns to this page.
+  func formButton(_ label: String, _ form: Link) -> HTML {
+    button(label, form.with(Form.backName, here.text))
+  }
+
   /// Returns a button that acts immediately and returns to this page. Use it for actions that need
-  /// no input and can be undone.
+  /// no input and start no waiting work.
   func post(_ label: String, _ target: Link, for role: Access.Role = .operator) -> HTML {
     guard may(role) else { return "" }
     return """

@@ -10,14 +10,41 @@ extension DisplayName {
   }
 }
 
+extension HTML {
+  /// The console's equivalents of the commands that the node suggests.
+  private static let equivalents: [(command: String, label: String, target: Link)] = [
+    ("notification setup", "notification settings", .noticeSettings),
+    ("notification channel", "Channels page", .noticeChannels), ("pool", "Pools page", .pools),
+    ("calendar", "Calendars page", .calendars), ("event type", "Event types page", .eventTypes),
+    ("secret set", "Secrets page", .secrets), ("secret update", "Secrets page", .secrets),
+    ("host list", "Hosts page", .hosts), ("worker join-command", "Hosts page", .hosts),
+    ("host add", "Hosts page", .hosts), ("unfreeze", "Freezes page", .freezes),
+    ("access grant", "Access page", .access), ("incident", "Incidents page", .incidents),
+  ]
+
+  /// Renders a message with links in place of commands. They open another tab, so a form keeps its input.
+  static func advice(_ message: String) -> HTML {
+    var (html, rest) = (HTML(), message.startIndex)
+    for match in message.matches(of: #/(run)?(?: 'clusterctl ([^']+)'|: clusterctl (.+))/#) {
+      let command = match.2 ?? match.3 ?? ""
+      guard let page = equivalents.first(where: { command.hasPrefix($0.command) }) else { continue }
+      html += .text(message[rest..<match.range.lowerBound] + (match.1 == nil ? " " : "use "))
+      html += #"<a href="\#(page.target)" target="_blank">the \#(page.label)</a>"#
+      rest = match.range.upperBound
+    }
+    return html + .text(String(message[rest...]))
+  }
+}
+
 /// Chooses the console's own remedy for a message. Only codes decide, never the wording.
 extension RequestContext {
   func callouts(_ warnings: [Warning]) -> HTML {
     HTML(
       warnings.map { warning in
         let actions = remedy(for: warning)
-        guard !actions.isEmpty else { return .warnings([warning.message]) }
-        return .callout(.warning, .text(DisplayName.problem(warning.message)), actions: actions)
+        let text = actions.isEmpty ? warning.message : DisplayName.problem(warning.message)
+        if actions.isEmpty, overCluster.may(.admin) { return .warnings([text]) }
+        return .callout(.warning, .text(DisplayName.message(text)), actions: actions)
       })
   }
 

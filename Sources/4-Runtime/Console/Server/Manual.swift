@@ -16,6 +16,9 @@ final class Manual: Sendable {
   /// The manual's page for each part of the console. The first path that matches counts.
   private static let pages: KeyValuePairs<String, String> = [
     "jobs/-/new-flow": "docs/guides/flows.md", "jobs/*/run": "docs/guides/parameters.md",
+    "executions/*/approve": "docs/guides/approvals.md",
+    "executions/*/abandon": "docs/operate/lost-hosts.md",
+    "hosts/-/join": "docs/operate/workers.md", "cluster/access/grant": "docs/operate/roles.md",
     "jobs": "docs/guides/jobs.md", "executions": "docs/guides/executions.md",
     "operations": "docs/guides/executions.md", "schedules": "docs/guides/schedules.md",
     "calendars": "docs/guides/calendars.md", "events": "docs/guides/events.md",

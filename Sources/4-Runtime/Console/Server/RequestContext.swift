@@ -65,9 +65,7 @@ struct RequestContext: Sendable {
   {
     let answer: Answer = try await node.write(
       method, request, form: purpose == .submit ? input[Form.keyName] : "")
-    // A channel's page has a button for the settings that its warnings are about.
-    warnings.add(
-      answer.answerWarnings.map { answer is NoticeChannel ? DisplayName.problem($0) : $0 })
+    warnings.add(answer.answerWarnings)
     return answer
   }
 
@@ -101,7 +99,7 @@ final class WriteWarnings: Sendable {
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
     let warnings = lines.dropFirst().filter {
       !page.content.bytes.contains(HTML.text(DisplayName.problem($0)).bytes)
-    }
-    return .text(lines[0]) + HTML(warnings.map { "<p>Warning: \(DisplayName.message($0)).</p>" })
+    }.map { HTML.advice(DisplayName.message($0)) }
+    return .text(lines[0]) + HTML(warnings.map { "<p>Warning: \($0).</p>" })
   }
 }

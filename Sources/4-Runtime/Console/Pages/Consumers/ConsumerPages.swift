@@ -258,6 +258,6 @@ enum ConsumerPages {
   private static func pauseButton(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
     consumer.pause == nil
       ? visit.over(name: consumer.name).button("Pause…", consumer.link / "pause")
-      : visit.over(name: consumer.name).post("Resume", consumer.link / "resume")
+      : visit.over(name: consumer.name).formButton("Resume…", consumer.link / "resume")
   }
 }

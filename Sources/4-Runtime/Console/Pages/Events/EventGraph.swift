@@ -39,7 +39,8 @@ struct EventGraph {
       .sorted { ($0.name, $0.kind.rawValue) < ($1.name, $1.kind.rawValue) }
   }
 
-  init(_ visit: RequestContext) async throws {
+  /// - Parameter event: limits the graph to the arrows from this event to the jobs that it starts.
+  init(from event: String? = nil, _ visit: RequestContext) async throws {
     let modules: ListModulesResponse = try await visit.read(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
     let consumers: ListConsumersResponse? = try await visit.readIfServed(
@@ -52,8 +53,12 @@ struct EventGraph {
         """)
     }
     let consumed = (consumers?.consumers ?? []).flatMap(EventGraph.edges)
-    let declared = modules.modules.flatMap(EventGraph.edges) + consumed
-    if visit.module.isEmpty {
+    let active = modules.modules.filter { event == nil || $0.disabled == nil }
+    let declared = active.flatMap(EventGraph.edges) + consumed
+    if let event {
+      edges = declared.filter { $0.from.isEvent && EventPattern.matches($0.from.name, event) }
+      return
+    } else if visit.module.isEmpty {
       for edge in declared { add(edge) }
     } else {
       try await summarize(EventGraph.nodes(of: consumed), visit)

@@ -50,13 +50,25 @@ enum EventPage {
     form.command = CLICommand("event publish", form["name"]).option("key", form["key"])
       .option("payload", form.values.text("payload")).option(
         "not-before", form.values.stamp("not_before_time"))
-    return form.submits("Publish") { values in
+    @Sendable func send(_ values: FormValues, dryRun: Bool) async throws -> PublishEventsResponse {
       let draft = EventDraft(
         name: values.text("name"), payload: values.bytes("payload"), key: values.text("key"),
         notBeforeTime: try values.moment("not_before_time"))
-      let answer: PublishEventsResponse = try await visit.write(
-        Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]))
-      let item = answer.items.first
+      let request = PublishEventsRequest(events: [draft], validateOnly: dryRun)
+      return try await visit.write(Methods.EventService.publishEvents, request)
+    }
+    try await form.tryOut(visit) { values in
+      guard !values.text("name").isEmpty else { return "" }
+      _ = try await send(values, dryRun: true)
+      let graph = try await EventGraph(from: values.text("name"), visit)
+      let jobs = graph.edges.map { edge -> HTML in
+        "<li>\(HTML.job(edge.to.name))\(if: !edge.condition.isEmpty, " if ")\(HTML.code(edge.condition))</li>"
+      }
+      return .warnings(graph.omissions.sorted())
+        + #"<p>This event triggers <b>\#(jobs.count.of("job"))</b>.</p><ul class="affected">\#(jobs)</ul>"#
+    }
+    return form.submits("Publish") { values in
+      let item = try await send(values, dryRun: false).items.first
       return .done(
         item?.offset == 0 ? "The event will be published at the chosen time." : "Published.",
         at: .event(item?.id ?? ""))

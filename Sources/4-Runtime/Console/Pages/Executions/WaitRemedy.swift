@@ -22,16 +22,16 @@ enum WaitRemedy {
     case .predecessor:
       return visit.button(
         "View predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
-    case .queuePaused: return overQueue.post("Resume queue", queue / "resume")
+    case .queuePaused: return overQueue.formButton("Resume queue…", queue / "resume")
     case .jobDisabled where !execution.module.isEmpty && execution.waiting?.subject == .module:
       return visit.over(module: execution.module).button(
         "View module", .module(execution.module), for: .viewer)
     // The job that pauses a run may be that of an enclosing flow.
     case .jobDisabled where execution.isPausedFlow:
       let name = execution.waiting?.on.first ?? execution.job
-      return visit.over(module: nil, queue: nil, name: name).post(
-        "Enable job", .job(name) / "enable")
-    case .jobDisabled: return overJob.post("Enable job", job / "enable")
+      return visit.over(module: nil, queue: nil, name: name).formButton(
+        "Enable job…", .job(name) / "enable")
+    case .jobDisabled: return overJob.formButton("Enable job…", job / "enable")
     case .jobLimit: return overJob.button("Change limit…", job / "edit")
     case .queueLimit: return overQueue.button("Change limit…", queue / "edit")
     case .noWorker, .noCapacity: return visit.button("View workers", .workers, for: .viewer)

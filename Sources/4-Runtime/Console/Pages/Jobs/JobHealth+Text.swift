@@ -27,6 +27,7 @@ extension JobHealth {
   /// The next step in terms of the console's links and buttons. The node's own text names commands.
   private var advice: String {
     switch reason {
+    case .lastRunFailed where !subject.isEmpty: "Fix the cause, and then resume the schedule."
     case .lastRunFailed: "Open the execution, fix the cause, and run the job again."
     case .runningTooLong:
       "Cancel the run if it is hanging. Otherwise, edit the job to allow more time."
@@ -67,20 +68,20 @@ extension JobHealth {
       return AbandonForm.button(execution, visit)
     }
     guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
-    let cancel = (Link.execution(execution.id) / "cancel").with(Form.backName, visit.here.text)
-    return execution.cancelling ? "" : rights.button("Cancel…", cancel)
+    return execution.cancelling
+      ? "" : rights.formButton("Cancel…", .execution(execution.id) / "cancel")
   }
 
   func resumeButton(_ job: JobSummary, _ visit: RequestContext) -> HTML {
     let (rights, schedule) = (job.rights(visit), Link.schedule(job.name, subject))
     return switch detail {
-    case "JOB_DISABLED", "IMPORT": rights.post("Enable", job.link / "enable")
+    case "JOB_DISABLED", "IMPORT": rights.formButton("Enable…", job.link / "enable")
     case "SCHEDULE_DISABLED": rights.button("Edit schedule…", schedule / "edit")
     case "MODULE_DISABLED":
-      visit.over(module: subject).post("Enable module", Link.module(subject) / "enable")
+      visit.over(module: subject).formButton("Enable module…", Link.module(subject) / "enable")
     case "QUEUE_PAUSED":
-      visit.over(queue: subject).post("Resume queue", Link.queue(subject) / "resume")
-    case "HOST_DRAINED": visit.overCluster.post("Resume host", Link.host(subject) / "resume")
+      visit.over(queue: subject).formButton("Resume queue…", Link.queue(subject) / "resume")
+    case "HOST_DRAINED": visit.overCluster.formButton("Resume host…", Link.host(subject) / "resume")
     case "FROZEN": visit.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
     default: rights.post("Resume schedule", schedule / "resume")
     }

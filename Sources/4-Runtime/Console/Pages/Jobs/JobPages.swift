@@ -80,7 +80,7 @@ enum JobPages {
     if !job.isEnabled {
       callouts += .callout(
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
-        actions: visit.over(job).post("Enable", job.link / "enable")
+        actions: visit.over(job).formButton("Enable…", job.link / "enable")
           + visit.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
     }
     if let slowdown = summary.slowdown {

@@ -83,7 +83,8 @@ enum JobsPage {
           .time(isOfFailing ? job.failingSince : job.lastRunTime),
           .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
           job.disabled
-            ? rights.post("Enable", job.link / "enable") : rights.button("Run…", job.link / "run"),
+            ? rights.formButton("Enable…", job.link / "enable")
+            : rights.button("Run…", job.link / "run"),
         ], canTick: rights.may(.operator))
     }
     return table

@@ -141,9 +141,8 @@ enum ParametersField {
   static func adding(to command: CLICommand, _ values: FormValues) -> CLICommand {
     guard values.changed.contains(name), let wanted = try? schema(values) else { return command }
     let source = values.bytes("payload_schema")
-    let (old, new) = (
-      JobParameters(schema: source)?.all ?? [], JobParameters(schema: wanted)?.all ?? []
-    )
+    let old = JobParameters(schema: source)?.all ?? []
+    let new = JobParameters(schema: wanted)?.all ?? []
     let set = new.filter { !old.contains($0) }.map(\.text)
     let removed = old.map(\.name).filter { !new.map(\.name).contains($0) }
     let spelled = (try? JobParameters.schema(source, setting: set, removing: removed)) ?? []

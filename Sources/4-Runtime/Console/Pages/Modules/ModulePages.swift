@@ -84,7 +84,7 @@ enum ModulePages {
       : [visit.button("Delete…", module.link / "delete", for: .admin)]
     let standstill = HTML.callout(
       .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
-      actions: visit.post("Enable", module.link / "enable")
+      actions: visit.formButton("Enable…", module.link / "enable")
         + visit.permanenceButton(module.disabled, form: module.link / "disable"))
     return Page(
       "Module \(module.name)", refresh: 5,

@@ -124,9 +124,8 @@ enum IncidentPages {
     let subject = String(incident.id.drop { $0 != "/" }.dropFirst())
     let pages: [String: Link] = [
       "hosts": .host(subject), "queue": .queue(subject), "module": .module(subject),
-      "freeze": .freezes,
-      "notices": .notices, "heartbeat": .noticeSettings, "consumers": .consumers,
-      "tokens": .access, "authors": .schedules,
+      "freeze": .freezes, "notices": .notices, "heartbeat": .noticeSettings,
+      "consumers": .consumers, "tokens": .access, "authors": .schedules,
     ]
     let page = pages[String(incident.id.prefix { $0 != "/" })]
     return page.map { .link("View and resolve", $0) } ?? .excerpt(incident.nextStep, bytes: 400)

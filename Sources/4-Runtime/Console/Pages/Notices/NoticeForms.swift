@@ -86,9 +86,8 @@ enum NoticeForms {
     form.command = command(changing: stored, form.values)
     return form.submits("Save") { values in
       var settings = try rows.read(values, into: stored)
-      var (mask, value) = (
-        values.changed.filter { $0 != password.name }, values.bytes(password.name)
-      )
+      var mask = values.changed.filter { $0 != password.name }
+      let value = values.bytes(password.name)
       if !value.isEmpty, settings.smtpPasswordSecret.isEmpty {
         settings.smtpPasswordSecret = passwordSecret
         mask.append("smtp_password_secret")
@@ -115,9 +114,8 @@ enum NoticeForms {
       try await save(isDryRun: false)
       let test = (Link.notices / "-" / "test").with("recipient", settings.operators.first ?? "")
       let isNewServer = settings.smtpUrl != stored.smtpUrl && !settings.smtpUrl.isEmpty
-      return .done(
-        values.changed.isEmpty ? "No changes to save." : "Saved.", at: isNewServer ? test : .notices
-      )
+      let notice = values.changed.isEmpty ? "No changes to save." : "Saved."
+      return .done(notice, at: isNewServer ? test : .notices)
     }
   }
 

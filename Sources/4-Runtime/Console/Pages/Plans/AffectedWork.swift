@@ -10,6 +10,7 @@ enum AffectedWork {
   static let stop: [Self] = [.running(), .waiting("will not start"), .scheduled("will be skipped")]
   static let hold: [Self] = [.running(), .waiting("will not start"), .scheduled("will wait")]
   static let resume: [Self] = [.waiting(unblocked), .scheduled(unblocked)]
+  static let offered = waiting("can start here if the handler and the placement match")
   static let unblocked = "can start, unless there is another obstacle"
 }
 
@@ -19,17 +20,23 @@ extension RequestContext {
     -> HTML
   {
     var html = HTML()
-    func add(_ rows: [HTML], _ nextPage: String, _ noun: String, _ effect: HTML) {
+    func add(_ rows: [HTML], _ next: String, _ noun: String, _ effect: String, when: HTML = "") {
+      if rows.isEmpty, next.isEmpty {
+        html += "<p>There are no \(noun)s\(when).</p>"
+        return
+      }
       let items = rows.prefix(5).map { "<li>\($0)</li>" as HTML }
       html += """
-        <p><b>\(if: !nextPage.isEmpty, "At least ")\(rows.count.of(noun))</b> \(effect).</p>\
-        \(if: !rows.isEmpty, #"<ul class="affected">\#(items)\#(if: rows.count > 5, "<li>…</li>")</ul>"#)
+        <p><b>\(if: !next.isEmpty, "At least ")\(rows.count.of(noun))</b>\(when) \(effect).</p>\
+        <ul class="affected">\(items)\(if: rows.count > 5, "<li>…</li>")</ul>
         """
     }
     func addLive(_ state: String, _ noun: String, _ effect: String) async throws {
-      let list = try await executions(state, filter, maximum: 100, oldestFirst: true)
+      // A waiting execution has no host yet.
+      let scope = state == FilterText.waiting && filter.hasPrefix("host =") ? "" : filter
+      let list = try await executions(state, scope, maximum: 100, oldestFirst: true)
       let rows = list.executions.map { HTML.line(.job($0.job), .execution($0.id), $0.badge) }
-      add(rows, list.nextPageToken, noun, .text(effect))
+      add(rows, list.nextPageToken, noun, effect)
     }
     for kind in kinds where may(.viewer) {
       switch kind {
@@ -44,7 +51,7 @@ extension RequestContext {
           HTML.line(.time($0.due), $0.link, $0.note.isEmpty ? nil : .muted("currently: \($0.note)"))
         }
         let period: HTML = end.map { "before \(HTML.time($0))" } ?? "in the next 7 days"
-        add(rows, forecast.nextPageToken, "scheduled run", "\(period) \(effect)")
+        add(rows, forecast.nextPageToken, "scheduled run", effect, when: " \(period)")
       }
     }
     return html

@@ -141,7 +141,7 @@ enum FreezePages {
         Methods.QueueService.listFreezes, ListFreezesRequest(pageSize: 1_000, includeEnded: true))
       guard let freeze = list.freezes.first(where: { $0.id == visit.name }) else { return "" }
       return "<p>The freeze has skipped <b>\(freeze.leftOut.of("scheduled run"))</b>.</p>"
-        + (try await plan(isOver ? [] : AffectedWork.resume, of: freeze, until: nil, visit))
+        + (isOver ? "" : try await plan(AffectedWork.resume, of: freeze, until: nil, visit))
     }
     return form.submits(
       verb, done: isOver ? "The missed runs are being started." : "The freeze has ended."

@@ -33,6 +33,17 @@ enum HoldPages {
     var form = Form("Release hold", [], visit, back: .holds)
     form.about = "The held executions start now, although a handler requested a pause."
     form.command = CLICommand("hold release", visit.name)
+    try await form.tryOut(visit) { _ in
+      let list: ListHoldsResponse = try await visit.read(
+        Methods.QueueService.listHolds, ListHoldsRequest(pageSize: 1_000))
+      guard let hold = list.holds.first(where: { $0.id == visit.name }) else { return "" }
+      // Lists cannot select executions by key or pool.
+      let (scope, isExact) = (hold.scope.word.lowercased(), [.job, .queue].contains(hold.scope))
+      let effect = isExact ? AffectedWork.unblocked : "can start if the \(scope) is '\(hold.name)'"
+      let wider = FilterText.term("job", hold.scope == .key ? hold.job : "")
+      return try await visit.plan(
+        [.waiting(effect)], of: isExact ? FilterText.term(scope, hold.name) : wider)
+    }
     return form.submits("Release", done: "Hold released.") { _ in
       try await visit.perform(
         Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: visit.name))

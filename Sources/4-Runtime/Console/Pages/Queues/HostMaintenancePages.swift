@@ -6,7 +6,8 @@ enum HostMaintenancePages {
   static func buttons(_ host: Host, _ visit: RequestContext) -> HTML {
     let (link, visit) = (Link.host(host.name), visit.overCluster)
     guard host.maintenance != nil else { return visit.button("Drain host…", link / "drain") }
-    return visit.button("Change end…", link / "drain") + visit.post("Resume host", link / "resume")
+    return visit.button("Change end…", link / "drain")
+      + visit.formButton("Resume host…", link / "resume")
   }
 
   static func badge(_ host: Host) -> HTML {
@@ -49,7 +50,7 @@ enum HostMaintenancePages {
     var form = Form("Resume host \(visit.name)", [], visit, back: .host(visit.name))
     form.about = "The host gets work again, including the runs that have waited for it."
     form.command = CLICommand("host resume", visit.name)
-    try await form.plan([.scheduled("can use this host")], by: "host", visit)
+    try await form.plan([.offered, .scheduled("can use this host")], by: "host", visit)
     return form.submits("Resume", done: "Resumed host \(visit.name).") { _ in
       try await visit.perform(Methods.HostService.resumeHost, ResumeHostRequest(host: visit.name))
     }

@@ -149,7 +149,7 @@ enum QueuePages {
     let (link, visit) = (Link.queue(queue.name), visit.over(queue: queue.name))
     return queue.pause == nil
       ? visit.button("Pause…", link / "pause")
-      : visit.post("Resume", link / "resume")
+      : visit.formButton("Resume…", link / "resume")
         + visit.permanenceButton(queue.pause, form: link / "pause")
   }
 }

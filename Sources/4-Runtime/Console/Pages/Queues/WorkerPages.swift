@@ -21,8 +21,7 @@ enum WorkerPages {
       "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
     let nothing = listing.nothing(
       "worker",
-      otherwise:
-        """
+      otherwise: """
         No workers are connected, so no jobs can run. Add a host, or start a node with <code>--workers \
         4</code>.
         """)
@@ -84,7 +83,7 @@ enum WorkerPages {
           .link(markup: .excerpt(worker.hostLabel), .host(worker.hostLabel)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
-            : visit.overCluster.post("Resume", link / "resume"),
+            : visit.overCluster.formButton("Resume…", link / "resume"),
         ])
     }
     return table
@@ -159,6 +158,8 @@ enum WorkerPages {
     let worker = try await find(visit)
     var form = Form("Resume worker \(worker.name)", [], visit, back: .workers)
     form.command = CLICommand("worker drain", worker.name).flag("undo")
+    let queues = worker.queues.map { FilterText.term("queue", $0) }.joined(separator: " OR ")
+    try await form.tryOut(visit) { _ in try await visit.plan([.offered], of: queues) }
     return form.submits("Resume", done: "Resumed \(worker.name).") { _ in
       let resumed: Worker = try await visit.write(
         Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))

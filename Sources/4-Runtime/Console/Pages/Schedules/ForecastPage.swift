@@ -23,7 +23,7 @@ extension ForecastResponse.Item {
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped
       ? visit.post("Undo skip", target.with("undo", "true"))
-      : visit.button("Skip…", target.with(Form.backName, visit.here.text))
+      : visit.formButton("Skip…", target)
   }
 }
 

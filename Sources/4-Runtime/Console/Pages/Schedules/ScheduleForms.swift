@@ -54,14 +54,12 @@ enum ScheduleForms {
     var form = form("Run", input.fields + [anyway], visit)
     form.about = .line(
       "Runs the job once. The schedule and its values are not changed.", input.link)
-    form.command = CLICommand("schedule trigger", visit.schedulePath).option(
-      "payload", input.shown(form.values)
-    ).option(
-      "overlap", form.values.flag("anyway") ? "allow" : "")
+    form.command = CLICommand("schedule trigger", visit.schedulePath)
+      .option("payload", input.shown(form.values))
+      .option("overlap", form.values.flag("anyway") ? "allow" : "")
     try await form.tryOut(visit) { _ in
-      let schedule = try await visit.schedule()
-      let run = EnqueueRequest(job: schedule.job, queue: schedule.queue)
-      return "<p>The schedule has \(schedule.liveExecutions.of("active run")).</p>"
+      let run = EnqueueRequest(job: stored.job, queue: stored.queue)
+      return "<p>The schedule has \(stored.liveExecutions.of("active run")).</p>"
         + (try await visit.preview(PreviewRunRequest(request: run)))
     }
     return form.submits("Run now") { values in

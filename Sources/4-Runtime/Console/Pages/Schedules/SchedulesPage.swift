@@ -176,7 +176,7 @@ enum SchedulesPage {
 
   static func pauseButton(_ schedule: Schedule, _ visit: RequestContext) -> HTML {
     schedule.pause == nil
-      ? visit.button("Pause…", (schedule.link / "pause").with(Form.backName, visit.here.text))
+      ? visit.formButton("Pause…", schedule.link / "pause")
       : visit.post("Resume", schedule.link / "resume")
   }
 }
