@@ -8,11 +8,11 @@ extension StateMachine {
     return !isServed ? .noWorker : host.status.awaySince == nil ? nil : .unreachable
   }
 
-  func describe(_ added: AddedHost, in host: inout Host) {
+  func describe(_ added: AddedHost, remote: [Int32], in host: inout Host) {
     let servers = sessions.sessions.filter { $0.silentSince == nil && serves($0, added) }
     host.workers = Array(Set(servers.map(\.name)).sorted().prefix(Self.maxNamesPerHost))
     host.capacity = servers.reduce(host.capacity) { $0 &+ $1.capacity }
-    host.running &+= UInt32(clamping: attempts(onAddedHost: added.name).count)
+    host.running &+= UInt32(clamping: attempts(onAddedHost: added.name, remote: remote).count)
     host.awayReason = awayReason(of: added) ?? .unspecified
     if servers.isEmpty { host.awayTime = nil }
     (host.createTime, host.connection) = (added.status.added, added.connection)

@@ -117,9 +117,9 @@ extension StateMachine {
   }
 
   /// Returns the slots of the attempts on an added host, without its tests. O(running attempts).
-  func attempts(onAddedHost name: String) -> [Int32] {
+  func attempts(onAddedHost name: String, remote: [Int32]? = nil) -> [Int32] {
     guard hosts.added[name] != nil else { return [] }
-    return sessions.sessions.flatMap(\.leases).compactMap(executions.slot(of:)).filter {
+    return (remote ?? remoteAttempts).filter {
       executions[$0].addedHost == name && !isHostTest($0)
     }
   }

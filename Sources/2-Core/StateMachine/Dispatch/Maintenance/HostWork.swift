@@ -3,18 +3,26 @@ public import Units
 
 /// Finds the work in progress that a host's drain waits for.
 extension StateMachine {
+  /// The running executions that may be on another host than their worker. O(leases), so a list of
+  /// hosts computes them once.
+  var remoteAttempts: [Int32] {
+    sessions.sessions.flatMap(\.leases).compactMap(executions.slot(of:)).filter {
+      remoteHost(of: $0) != nil
+    }
+  }
+
   /// Returns the running executions that would be disturbed if the host stopped.
-  func attempts(needing host: String) -> [Int32] {
+  func attempts(needing host: String, remote: [Int32]? = nil) -> [Int32] {
+    let remote = remote ?? remoteAttempts
     let own = sessions(onHost: host).flatMap { sessions[$0].leases }.compactMap(
       executions.slot(of:))
-    let remote = sessions.sessions.flatMap(\.leases).compactMap(executions.slot(of:)).filter {
-      slot in
+    let connected = remote.filter { slot in
       guard let launch = executions[slot].launch, executions[slot].addedHost.isEmpty,
         let address = SSHAddress(launcher: launch.launcher, launch.options)
       else { return false }
       return leads(address, to: host) && !own.contains(slot)
     }
-    return own + remote + attempts(onAddedHost: host)
+    return own + connected + attempts(onAddedHost: host, remote: remote)
   }
 
   /// Returns the runs that have begun on the host and have a step left that can run there. O(steps).

@@ -69,7 +69,7 @@ extension StateMachine {
       + (connectedHost(host.name).map { [$0.identity] } ?? [])
   }
 
-  private func message(of entry: HostEntry) -> Host {
+  private func message(of entry: HostEntry, remote: [Int32]) -> Host {
     let workers = workers(of: entry)
     var host = Host(name: entry.name)
     host.state = isOnline(entry) ? .online : .away
@@ -88,11 +88,11 @@ extension StateMachine {
     host.labels = workers.last?.labels ?? []
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last
     host.createTime = entry.listing?.joined ?? workers.first?.opened
-    if let added = connectedHost(entry.name) { describe(added, in: &host) }
+    if let added = connectedHost(entry.name) { describe(added, remote: remote, in: &host) }
     host.maintenance = hosts.maintenance[entry.name]?.message
     host.drained =
       hosts.maintenance.availability(of: entry.name) == .closed
-      && attempts(needing: entry.name).isEmpty
+      && attempts(needing: entry.name, remote: remote).isEmpty
     return host
   }
 
@@ -106,7 +106,7 @@ extension StateMachine {
     else {
       return .refused(.notFound(.host, name: name))
     }
-    var host = message(of: entry)
+    var host = message(of: entry, remote: remoteAttempts)
     host.work = work(on: name, visibility)
     let own = workers(onHost: name)
     let visible = jobs.order.filter { job in
@@ -154,8 +154,9 @@ extension StateMachine {
       rest = rest[(last + 1)...]
     }
     page.after = 0
+    let remote = remoteAttempts
     let selected = page.select(
-      rest, key: { HostTable.key($0.name) }, message(of:),
+      rest, key: { HostTable.key($0.name) }, { message(of: $0, remote: remote) },
       { host, field in
         switch field {
         case "name", "labels.host": return .text(host.name)
