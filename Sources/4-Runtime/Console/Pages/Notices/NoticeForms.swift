@@ -4,7 +4,7 @@ import Messages
 import Units
 
 enum NoticeForms {
-  private static let passwordSecret = "carillon/smtp-password"
+  private static let passwordSecret = "notices/smtp-password"
 
   static var settingsRows: [FormRow<NoticeSettings>] {
     let usual: [FormRow<NoticeSettings>] = [
