@@ -175,7 +175,8 @@ extension StateMachine {
   private func postpone(_ live: inout LiveExecution, for new: inout NewExecution) {
     let due = new.notBefore ?? time
     if let end = live.options.approval?.expireTime {
-      live.options.approval?.expireTime = end + max(.zero, due - max(live.due, live.created))
+      let delay = max(.zero, due - max(live.due, live.created))
+      live.options.approval?.expireTime = end + delay
     }
     (live.due, live.notBefore, live.startBy) = (due, due, new.startBy)
     let startWithin = jobs[version: live.version].definition.startWithin
