@@ -1417,6 +1417,8 @@ def fork_for_each_attempt(paths: list[str]) -> bool:
         if not os.read(CALLS, 1):
             os._exit(0)
         directories.restore()
+        if outputs := os.environ.get("CARILLON_OUTPUT"):
+            os.truncate(outputs, 0)
         update_environment()
         is_first = False
     for number, handler in handlers.items():
@@ -2323,6 +2325,8 @@ export async function catchUp() {
 
 /** Updates `variables`, which began as a copy of the environment after the import, and restores them. */
 export function acceptCall(variables) {
+  // The file still holds the outputs of the previous attempt.
+  if (variables.has("CARILLON_OUTPUT")) fs.truncateSync(variables.get("CARILLON_OUTPUT"));
   for (const entry of fs.readFileSync(VARIABLES, "utf8").split("\0").slice(0, -1)) {
     const mark = entry.indexOf("=");
     if (mark < 0) variables.delete(entry);

@@ -153,9 +153,11 @@ main:focus-visible { outline: none }
 .menu button { border: 0; text-align: left; white-space: normal; outline-offset: -2px }
 .menu [aria-current] { background: var(--panel); font-weight: 600 }
 #notice {
-  margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; border-left: 4px solid var(--done);
-  background: color-mix(in srgb, var(--done) 9%, var(--page));
+  --tone: var(--done);
+  margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; border-left: 4px solid var(--tone);
+  background: color-mix(in srgb, var(--tone) 9%, var(--page));
 }
+#notice:has(p) { --tone: var(--waiting) }
 /* Messages from scripts float above the page, so that its content does not move. */
 .floating {
   position: fixed; z-index: 5; inset: auto 12px 12px; display: grid; justify-items: center; gap: 4px;
@@ -679,6 +681,56 @@ export function patchChildren(old, fresh, intercept) {
 }
 
 """###),
+("draft.js", ###"""
+// Keeps the unsaved input of a flow's form for as long as the browser's tab is open.
+
+import { element } from "./dom.js";
+
+const key = `draft ${location.pathname}`;
+// Browsers may write session storage to disk. `***` stands for a value that the node has hidden.
+const word = "(pass(word|wd|phrase)?|pwd|secret|token|key)";
+const lead = `${word}["']?\\s*[=:]|--[\\w-]*${word} |bearer |basic |://[^\\s/:]*:(?=\\S*@)`;
+const password = new RegExp(`(${lead})[\\s"']*(?!\\*{3})[^\\s"'$]|PRIVATE KEY|writeOnly|"password"\\s*[,}]`, "i");
+
+function isSecret({ name, type, value, form }) {
+  if (!value || type === "hidden" || name.endsWith("secrets")) return false;
+  const label = name.endsWith(".default") ? form.elements[name.replace(/default$/, "name")].value : "";
+  return type === "password" || password.test(`${label}=${value}`);
+}
+
+function save(form) {
+  if (!form.querySelector(".step-card")) return sessionStorage.removeItem(key);
+  const [body, omitted] = [new URLSearchParams(new FormData(form)), []];
+  for (const control of [...form.elements].filter(isSecret)) {
+    // Without its fingerprint, a field returns to its stored value.
+    for (const prefix of ["", "_was."]) body.delete(prefix + control.name);
+    const group = control.closest("[role=group]")?.ariaLabel;
+    omitted.push(`“${control.labels[0].textContent}”${group ? ` in ${group}` : ""}`);
+  }
+  sessionStorage.setItem(key, JSON.stringify({ body: String(body), omitted }));
+}
+
+// `render` returns the page for some input. The node merges it with what others have saved since.
+export async function keepDraft(form, render) {
+  const draft = JSON.parse(sessionStorage.getItem(key));
+  // The document receives an event last, when the other scripts have updated their fields.
+  for (const type of ["input", "change"]) {
+    document.addEventListener(type, ({ target }) => form.contains(target) && save(form));
+  }
+  form.addEventListener("submit", () => sessionStorage.removeItem(key));
+  if (form.querySelector("[role=alert]")) return save(form);
+  const fresh = draft && (await render(new URLSearchParams(draft.body))).querySelector("form:has(#steps)");
+  if (!fresh) return;
+  form.replaceChildren(...fresh.childNodes);
+  const onclick = () => sessionStorage.removeItem(key);
+  const discard = element("a", { className: "button", href: form.getAttribute("action"), onclick }, "Discard draft");
+  const lost = draft.omitted.join(", ");
+  const text = `Your unsaved draft was restored.${lost && ` A draft keeps no passwords, so enter ${lost} again.`}`;
+  const look = { className: `callout ${lost ? "warning" : "running"}`, role: "status" };
+  form.querySelector("h1").after(element("div", look, element("div", {}, text), discard));
+}
+
+"""###),
 ("events.js", ###"""
 // Adds new events to the top of the list. They are held back while the list is hovered or focused.
 
@@ -800,6 +852,15 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .matrix th a::after { content: none }
 .matrix td a { display: inline-block; padding-block: 2px; text-decoration: none }
 
+/* The steps of each run */
+.by-run table td:last-child { width: 100% }
+.by-run table :is(th, td) { padding: 0 8px }
+.by-run table tr > :first-child { position: sticky; left: 0; z-index: 1; max-width: 36vw; background: var(--page) }
+.by-run table td { min-width: 96px; height: 40px }
+.by-run td a { display: block }
+.by-run .share { display: block; width: 80px; height: 3px; margin-top: 2px; fill: var(--tone); opacity: .6 }
+.by-run tbody tr:last-child th { font: inherit; font-size: 12px; font-weight: 600 }
+
 /* The timeline of a run */
 .gantt {
   display: grid; grid-template-columns: fit-content(min(30%, 240px)) minmax(0, 1fr) max-content;
@@ -821,9 +882,16 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .gantt .keys { grid-column: 1 / -1 }
 
 /* The step editor */
-#steps { gap: 8px }
-#steps > .problem:empty, .step-card .offers:empty { display: none }
-.step-card {
+#steps, #parameters { gap: 8px }
+.step-order p { padding-left: 12px; color: var(--muted); font-size: 12px; overflow-wrap: anywhere }
+.step-order .after::before { content: "↓ " / "" }
+.step-order .before::before { content: "↑ " / "" }
+.step-order .parallel { margin: -8px 1px; padding-block: 2px; color: var(--link); font-weight: 600 }
+.step-order .parallel, .step-order:has(.parallel) + .step-card, .step-card:has(+ .step-order .parallel) {
+  border-radius: 0; box-shadow: inset 3px 0 var(--link);
+}
+:is(#steps, #parameters) > .problem:empty, .step-order:empty, .step-card .offers:empty { display: none }
+.step-card, .parameter {
   display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding: 8px 12px;
   border: 1px solid var(--line); border-radius: var(--radius); background: var(--canvas);
   scroll-margin-top: 16px;
@@ -842,17 +910,25 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .step-card:has([data-part=runs] [value=command]:checked) [data-part=job],
 .step-card:has([data-part=runs] [value=""]:checked) details:has([data-part=user]),
 .step-card:has([data-part=runs] [value=""]:checked) [data-part=command] { display: none }
-#step-graph {
+.parameter { grid-template-columns: repeat(6, minmax(0, 1fr)); align-items: start }
+.parameter .field { grid-column: span 2; gap: 2px }
+.parameter label { font-size: 12px; white-space: nowrap }
+.parameter .field select { justify-self: stretch; min-width: 0 }
+.parameter > :is(button, :has([type=checkbox])) { grid-column: span 1; margin-top: 26px }
+.parameter > button { justify-self: end; padding: 1px 8px; font-size: 12px }
+#step-graph .flow {
   max-height: 60vh; margin: 0 0 16px; overflow: auto;
   border: 1px solid var(--line); border-radius: var(--radius); background: var(--page);
 }
 #step-graph svg { margin-inline: auto }
 #steps td .document { margin: 0; padding: 4px 8px }
 @media (pointer: fine) {
-  .step-card .actions button { min-height: 24px }
+  .step-card .actions button, .parameter > button { min-height: 24px }
 }
 @media (max-width: 600px) {
   .parts { grid-template-columns: minmax(0, 1fr) }
+  #parameters .parameter > * { grid-column: span 3; margin: 0 }
+  #parameters .parameter > :has([name$=description]) { grid-column: span 6 }
 }
 
 """###),
@@ -877,6 +953,7 @@ html { scroll-padding-bottom: 96px }
 }
 .form.split .command { border: 1px solid var(--line); background: var(--page) }
 .form .preview .callout { margin-bottom: 8px }
+textarea[rows="1"] { field-sizing: content; max-height: 50vh; font: inherit }
 .offers { display: flex; flex-wrap: wrap; gap: 4px }
 .offers[hidden], .offers [hidden] { display: none }
 .offers button {
@@ -906,6 +983,7 @@ html { scroll-padding-bottom: 96px }
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
+import { keepDraft } from "./draft.js";
 import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
 import { enhanceSteps, showStepProblems } from "./steps.js";
@@ -915,8 +993,7 @@ const form = document.querySelector("[data-form]");
 let timer;
 let latest = 0;
 
-async function post(purpose) {
-  const body = new URLSearchParams(new FormData(form));
+async function post(purpose, body = new URLSearchParams(new FormData(form))) {
   body.set("_preview", purpose);
   for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
   return (await fetch(form.getAttribute("action"), { method: "POST", body })).text();
@@ -933,6 +1010,46 @@ async function preview() {
   } catch {
     // The preview is optional. Submitting the form reports the error.
   }
+}
+
+// Has the node render a part of the form again. Returns the new part, or nothing after an error.
+async function redraw(selector, purpose, body) {
+  const old = form.querySelector(selector);
+  const request = (old.request = post(purpose, body).catch(() => ""));
+  // Anything typed before the response arrives would be lost.
+  old.inert = true;
+  const fresh = parse(await request).querySelector(selector);
+  if (old.request !== request) return;
+  old.inert = false;
+  if (fresh) old.replaceWith(fresh);
+  form.dispatchEvent(new Event("input", { bubbles: true }));
+  return fresh;
+}
+
+async function editParameters(event) {
+  if (!event.target.matches("#parameters button[name]")) return;
+  event.preventDefault();
+  const fresh = await redraw("#parameters", event.target.value);
+  if (!fresh) return form.requestSubmit(event.target);
+  const isNew = event.target.value.endsWith("new");
+  [...fresh.querySelectorAll(isNew ? "[name$='.name']" : "button")].at(-1).focus();
+}
+
+// Shows the parameters of the job that the user has chosen for a new schedule.
+function followJob({ target }) {
+  const selector = "[data-key='Parameters and payload']";
+  if (target.name !== "job" || !form.querySelector(selector)) return;
+  const others = [...new FormData(form)].filter(([name]) => !name.startsWith("payload/"));
+  redraw(selector, "1", new URLSearchParams(others));
+}
+
+// A parameter with one line of text behaves like an <input>. Shift+Enter adds a line.
+function submitOnEnter(event) {
+  const { target, key, shiftKey, isComposing } = event;
+  if (key !== "Enter" || shiftKey || isComposing) return;
+  if (!target.matches("[name^='payload/'][rows='1']") || target.value.includes("\n")) return;
+  event.preventDefault();
+  form.requestSubmit();
 }
 
 async function upload(input) {
@@ -957,6 +1074,13 @@ async function upload(input) {
   preview();
 }
 
+if (document.getElementById("steps")) {
+  // Without storage, the form works but keeps no draft.
+  await keepDraft(form, async (body) => localize(parse(await post("draft", body)))).catch(() => {});
+}
+form.addEventListener("click", editParameters);
+form.addEventListener("change", followJob);
+form.addEventListener("keydown", submitOnEnter);
 form.querySelectorAll("[data-cron]").forEach(buildCron);
 form.querySelectorAll("datalist[data-separator]:not(#step-jobs)").forEach(showOffers);
 if (document.getElementById("steps")) {
@@ -964,7 +1088,7 @@ if (document.getElementById("steps")) {
     // A preview that is under way describes the cards in their old order.
     clearTimeout(timer);
     latest += 1;
-    return post(action);
+    return redraw("#steps", action);
   });
 }
 if (placeMoments(form)) preview();
@@ -979,6 +1103,8 @@ form.addEventListener("input", ({ target }) => {
   if (target.dataset.upload) upload(target);
   else timer = setTimeout(preview, 200);
 });
+// A link in the preview opens another tab, so that the form keeps its input.
+form.addEventListener("click", ({ target }) => target.closest(".preview .callout a")?.setAttribute("target", "_blank"));
 form.addEventListener("submit", () => clearTimeout(timer));
 form.querySelector("[aria-invalid]")?.focus();
 
@@ -1138,7 +1264,12 @@ export function reasonToHold(change) {
 #attention .wide :is(a, .muted) { white-space: nowrap }
 /* A cell lists several links, one below the other, and each needs a target of at least 24px. */
 #workers td { line-height: 26px }
-.next-step:empty { display: none }
+#checklist { margin: 0; padding-block: 0; list-style: none }
+#checklist li { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; padding-block: 10px }
+#checklist li + li { border-top: 1px solid var(--line) }
+#checklist li > :first-child { flex: 1 1 280px; min-width: 0 }
+.affected { margin: 4px 0 12px; line-height: 26px }
+:root[data-nochecklist] section:has(#checklist), .next-step:empty { display: none }
 .callout .next-step { margin-top: 4px; color: inherit }
 
 /* The jobs list has two wide columns: the job and its trigger. */
@@ -1152,8 +1283,8 @@ export function reasonToHold(change) {
 }
 @media (max-width: 860px) {
   .tiles a { min-width: 68px; padding: 6px 10px }
-  .tiles + .tabs { gap: 0; font-size: 12px }
-  .tiles + .tabs a { padding-inline: 8px }
+  .tabs[aria-label^="Jobs that"] { gap: 0; font-size: 12px }
+  .tabs[aria-label^="Jobs that"] a { padding-inline: 8px }
   #jobs th.wide:has(a) { width: auto }
   .tiles b { font-size: 18px; line-height: 24px }
   #jobs td.wide { order: 0; flex-basis: 85% }
@@ -1629,6 +1760,8 @@ localize(document);
 document.querySelectorAll(".flow").forEach(revealStep);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
+  // The next user of this tab must not receive the drafts of the previous one.
+  addEventListener("submit", ({ target }) => target.matches("[action$=sign-out]") && sessionStorage.clear());
   keepPlace();
 } catch {
   // Without storage, the page opens at the top.
@@ -2002,7 +2135,7 @@ job.addEventListener("input", () => {
 ("steps.js", ###"""
 // Enhances the step editor. The node still edits the list of steps, but the page is not reloaded.
 
-import { announce, element, parse, patchChildren } from "./dom.js";
+import { announce, element, patchChildren } from "./dom.js";
 
 const nameOf = (card) => card.querySelector("[data-part=name] input").value.trim();
 const needsField = (card) => card.querySelector("[data-part=needs] input");
@@ -2064,9 +2197,17 @@ function followRename(card) {
   offerNeeds();
 }
 
+// A cleanup step without dependencies covers the whole flow, so it drops the one that "Add step" set.
+function followWhen(card, isCleanup) {
+  const needs = needsField(card);
+  if (card.querySelector("[name$='.stored']").value || !["", needs.defaultValue].includes(needs.value)) return;
+  needs.value = isCleanup ? "" : needs.defaultValue;
+  offerNeeds();
+}
+
 // Copies the errors of a preview into the cards, without touching what the user is typing.
 export function showStepProblems(page) {
-  for (const fresh of page.querySelectorAll("#steps-problem, .step-card [id$=-about]")) {
+  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-card [id$=-about]")) {
     const old = document.getElementById(fresh.id);
     if (!old) continue;
     const isWrong = Boolean(fresh.querySelector(".problem"));
@@ -2075,27 +2216,22 @@ export function showStepProblems(page) {
     if (control) control.ariaInvalid = isWrong ? "true" : null;
     if (isWrong) old.closest("details")?.toggleAttribute("open", true);
   }
+  const box = document.querySelector(`#step-graph [href="#${document.activeElement.closest(".step-card")?.id}"]`);
+  box?.closest(".flow").scrollTo({ left: box.getCTM().e - 200 });
 }
 
-// `post` sends the form as a preview and returns the text of the response.
-export function enhanceSteps(form, post) {
-  let isBusy = false;
+// `redraw` sends a button's action, and returns the new editor.
+export function enhanceSteps(form, redraw) {
   async function press(button) {
-    const editor = document.getElementById("steps");
-    // Anything typed before the response arrives would be lost.
-    isBusy = editor.inert = true;
-    const fresh = parse(await post(button.value).catch(() => "")).getElementById("steps");
-    isBusy = editor.inert = false;
+    const fresh = await redraw(button.value);
     // An ordinary submission shows why the request failed, and keeps the input.
     if (!fresh) return form.requestSubmit(button);
-    editor.replaceWith(fresh);
     offerNeeds();
     const card = document.getElementById(`step-${button.dataset.step}`) ?? fresh;
     const [action] = button.value.split(" ");
     const again = ["up", "down"].includes(action) && card.querySelector(`[value^="${action} "]`);
     (again || card.querySelector("[data-part=name] input, [data-step]")).focus();
     announce({ add: "Step added.", remove: "Step removed." }[action] ?? "Step moved.");
-    form.dispatchEvent(new Event("input"));
   }
   form.addEventListener("click", (event) => {
     const { target } = event;
@@ -2104,10 +2240,11 @@ export function enhanceSteps(form, post) {
     }
     if (!target.matches("#steps [data-step]")) return;
     event.preventDefault();
-    if (!isBusy) press(target);
+    press(target);
   });
   form.addEventListener("input", ({ target }) => target.closest(".step-card") && offerNeeds());
   form.addEventListener("change", ({ target }) => {
+    if (target.matches("[data-part=when] select")) followWhen(target.closest(".step-card"), target.value);
     if (target.matches("[data-part=name] input")) followRename(target.closest(".step-card"));
   });
   offerNeeds();
