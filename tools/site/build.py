@@ -37,7 +37,8 @@ def stage(project: Path) -> None:
     (docs / "README.md").write_text(index, "utf-8")
     (docs / "assets").mkdir()
     shutil.copy(ROOT / "Sources/4-Runtime/Console/Assets/icon.svg", docs / "assets/carillon.svg")
-    shutil.copy(HERE / "site.css", docs / "assets")
+    for name in "site.css", "site.js":
+        shutil.copy(HERE / name, docs / "assets")
     settings = (HERE / "mkdocs.yml").read_text("utf-8")
     (project / "mkdocs.yml").write_text(f"{settings}nav: {json.dumps(navigation(index))}\n")
 

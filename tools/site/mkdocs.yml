@@ -9,6 +9,7 @@ theme:
     - { media: "(prefers-color-scheme: light)", scheme: default }
     - { media: "(prefers-color-scheme: dark)", scheme: slate }
 extra_css: [assets/site.css]
+extra_javascript: [assets/site.js]
 plugins: [search, offline]
 extra:
   # Without a script of this name, the offline plugin loads one from the internet.

@@ -10,7 +10,7 @@ from nodes import ROOT, interrupt_on_signals
 # The name, the address, the height and the colours.
 PICTURES = [
     ("overview", "/", 817, "light"),
-    ("jobs", "/jobs", 800, "light"),
+    ("flow", "/jobs/rebuild-warehouse", 900, "light"),
     ("job", "/jobs/payment-export", 800, "dark"),
     ("timeline", "/schedules/-/coming", 800, "light"),
     ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),

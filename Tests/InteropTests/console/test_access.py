@@ -213,7 +213,7 @@ class Access(ConsoleTest):
         self.open(f"/executions/{waiting}")
         reason = self.main.locator(".callout", has_text="Queue paused")
         self.sees("by night-shift", "no tapes", within=reason)
-        self.press("Resume queue", within=reason)
+        self.press("Resume queue…", "Resume", within=reason)
         self.assertEqual(self.last_name, waiting)
         self.sees("Completed")
 

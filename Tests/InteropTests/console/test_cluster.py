@@ -44,7 +44,7 @@ class Cluster(ConsoleTest):
             self.site.wait(execution, "CANCELLED")
 
         self.open("/queues")
-        self.press("Resume", within=self.row("backups"))
+        self.press("Resume…", "Resume", within=self.row("backups"))
         self.site.wait(kept, "COMPLETED")
 
     def test_a_backlog_hides_no_other_job_on_the_overview(self):
@@ -61,7 +61,7 @@ class Cluster(ConsoleTest):
         self.press("Drain…", "Drain")
         self.assertIn(self.site.get("/workers/rack-a1")["state"], ("DRAINING", "DRAINED"))
         self.sees("Drained", within=self.row("rack-a1"))
-        self.press("Resume")
+        self.press("Resume…", "Resume")
         self.assertEqual(self.site.get("/workers/rack-a1")["state"], "ACTIVE")
         self.site.enqueue("rotate-keys", "COMPLETED")
 
@@ -98,7 +98,7 @@ class Cluster(ConsoleTest):
         self.fill({"Reason": "winter"})
         self.press("Disable")
         self.assertEqual(self.site.get(path)["disabled"]["note"], "winter")
-        self.press("Enable")
+        self.press("Enable…", "Enable")
         self.assertEqual(self.site.get(path)["state"], "ENABLED")
         self.press("Disable…", "Disable", "Delete…", "Delete")
         self.assertFalse(self.site.has(path))

@@ -53,7 +53,7 @@ class Events(ConsoleTest):
         self.fill({"Events": "disk.added, tape.*"})
         self.press("Save")
         self.sees("disk.added, tape.* where payload.n > 0", "Paused")
-        self.press("Resume", "Seek…")
+        self.press("Resume…", "Resume", "Seek…")
         self.fill({"Offset": "999999"})
         self.press("Seek")
         self.is_marked("Offset", "999999")

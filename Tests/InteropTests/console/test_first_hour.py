@@ -120,7 +120,12 @@ class FirstHour(ConsoleTest):
             self.site.ctl("job", "create", job, *flags)
             self.site.ctl("run", job)
         waiting, runs = "1 waiting execution will not start", "7 scheduled runs in the next 7 days"
+        self.site.ctl("consumer", "create", "feed", "--events", "vm.*", "--job", "sync")
+        worker = self.site.ctl("worker", "list", "-o", "name").split()[0]
         plans = {
+            "/events/-/publish?name=vm.created": ["triggers 1 job", "sync"],
+            "/events/-/publish?name=disk.full": ["triggers 0 jobs"],
+            f"/workers/{worker}/resume": ["2 waiting executions can start here"],
             "/jobs/sync/disable": [waiting, f"{runs} will be skipped"],
             "/queues/sync/pause": [waiting, f"{runs} will wait"],
             "/queues/sync/resume": ["1 waiting execution can start"],
@@ -137,3 +142,16 @@ class FirstHour(ConsoleTest):
         expect(self.field("Until")).to_have_value("")
         self.open("/notices")
         self.sees("No mail server is configured")
+
+        hold = """echo '{"hold":{"scope":"job","seconds":600}}' >&4; exit 1"""
+        self.site.ctl("job", "create", "limited", "--command", hold)
+        self.site.ctl("run", "limited")
+        eventually("a hold", lambda: self.site.ctl("hold", "list", "-o", "name").strip())
+        self.open("/holds")
+        self.press("Release…")
+        self.sees("1 waiting execution can start", "limited", within=self.main.locator(".preview"))
+
+        self.tolerate(400)
+        self.open("/jobs/-/new?name=tapes&command=true&pools=absent")
+        self.press("Create")
+        self.is_refused("create it with the Pools page")

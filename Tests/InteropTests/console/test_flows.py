@@ -195,7 +195,7 @@ class Flows(ConsoleTest):
         self.site.ctl("job", "disable", "roll")
         self.end(sessions[0], "complete")
         self.sees("Paused", within=verdict)
-        self.press("Enable job")
+        self.press("Enable job…", "Enable")
         self.page.mouse.move(0, 0)
         self.end(sessions[0], "complete")
         self.end(sessions[1], "fail", error="port 80 is in use")

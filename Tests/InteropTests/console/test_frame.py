@@ -17,7 +17,7 @@ class Holding(ConsoleTest):
         """That of the queue PREFIX-b, above which PREFIX-a would come."""
         self.paused_queue(f"{prefix}-b")
         self.open(f"/queues?filter={prefix}")
-        return self.control("Resume", self.row(f"{prefix}-b"))
+        return self.control("Resume…", self.row(f"{prefix}-b"))
 
     def is_held(self, why):
         expect(self.page.locator("#held")).to_be_visible()
@@ -30,7 +30,7 @@ class Holding(ConsoleTest):
         self.assertEqual(violations(self.page), [])
         self.page.mouse.down()
         self.page.mouse.up()
-        self.is_told("Resumed queue mouse-b")
+        self.sees("Resume queue mouse-b")
 
     def test_growth_above_waits_until_the_pointer_leaves(self):
         button = self.resume_button("above")

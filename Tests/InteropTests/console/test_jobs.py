@@ -42,7 +42,7 @@ class Jobs(ConsoleTest):
         self.press("Disable")
         self.sees("Disabled", "the broom is broken")
         self.assertEqual(self.site.get("/jobs/sweep")["disabled"]["note"], "the broom is broken")
-        self.press("Enable")
+        self.press("Enable…", "Enable")
         self.assertTrue(self.site.get("/jobs/sweep")["enabled"])
 
         self.press("Delete…", "Delete")

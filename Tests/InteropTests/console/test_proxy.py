@@ -71,7 +71,7 @@ class Proxy(ConsoleTest):
         self.assertEqual(fresh.value.status, 200)
         self.press("Disable")
         self.is_told("Disabled demo-talk.")
-        self.press("Enable")
+        self.press("Enable…", "Enable")
         expect(self.page).to_have_url(self.site.url + "/jobs/demo-talk")
         self.page.keyboard.type("gq")
         expect(self.page).to_have_url(self.site.url + "/queues")
