@@ -9,13 +9,13 @@ from nodes import ROOT, interrupt_on_signals
 
 # The name, the address, the height and the colours.
 PICTURES = [
-    ("overview", "/", 817, "light"),
-    ("flow", "/jobs/rebuild-warehouse", 900, "light"),
-    ("job", "/jobs/payment-export", 800, "dark"),
+    ("overview", "/", 809, "light"),
+    ("flow", "/jobs/rebuild-warehouse", 810, "light"),
+    ("job", "/jobs/ledger-export", 1270, "dark"),
     ("timeline", "/schedules/-/coming", 800, "light"),
     ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),
     ("graph", "/events/-/graph", 800, "light"),
-    ("execution", "/executions/{failed}", 480, "light"),
+    ("execution", "/executions/{failed}", 600, "light"),
 ]
 
 

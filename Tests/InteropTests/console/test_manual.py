@@ -68,4 +68,5 @@ class Manual(ConsoleTest):
             self.assertEqual(violations(page), [])
             photograph(page, f"manual-{scheme}")
             page.set_viewport_size(PHONE)
-            self.assertEqual(overflow(page), 0)
+            # The theme reserves space for a scrollbar, which makes the page narrower.
+            self.assertLessEqual(overflow(page), 0)

@@ -55,7 +55,7 @@ export function timeText(date, timeZone = chosen, now = new Date(), format = "")
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
   if (format === "clock") return clock;
   if (format === "day") return `${at.day} ${at.month}`;
-  let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
+  let day = `${at.day} ${at.month} ${at.year === today.year || Math.abs(date - now) < 31 * 86400e3 ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 3 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }

@@ -28,7 +28,7 @@ extension JobHealth {
   private var advice: String {
     switch reason {
     case .lastRunFailed where !subject.isEmpty: "Fix the cause, and then resume the schedule."
-    case .lastRunFailed: ""
+    case .lastRunFailed: "Open the execution, fix the cause, and run the job again."
     case .runningTooLong:
       "Cancel the run if it is hanging. Otherwise, edit the job to allow more time."
     case .runsSkipped where !execution.isEmpty:

@@ -146,9 +146,11 @@ enum ParametersField {
     let set = new.filter { !old.contains($0) }.map(\.text)
     let removed = old.map(\.name).filter { !new.map(\.name).contains($0) }
     let spelled = (try? JobParameters.schema(source, setting: set, removing: removed)) ?? []
-    if JobParameters.members(of: spelled) == JobParameters.members(of: wanted) {
-      return command.options("param", set).options("unset-param", removed)
+    let isSame = (JobParameters(schema: spelled)?.all ?? []).elementsEqual(new) {
+      ($0.name, $0.isRequired) == ($1.name, $1.isRequired)
+        && $0.schema.objectMembers.map(Set.init) == $1.schema.objectMembers.map(Set.init)
     }
+    if isSame { return command.options("param", set).options("unset-param", removed) }
     return values.changed.contains("payload_schema")
       ? command : command.option(named: FieldInfo.job("payload_schema").flag, "SCHEMA.json")
   }

@@ -48,7 +48,7 @@ extension RequestContext {
           ForecastRequest(
             range: TimeRange(endTime: end ?? now + .hours(7 * 24)), filter: filter, pageSize: 100))
         let rows = forecast.items.filter { !$0.skipped && $0.outlook != .excluded }.map {
-          HTML.line(.time($0.due), $0.link, $0.note.isEmpty ? nil : .muted("currently: \($0.note)"))
+          HTML.line(.time($0.due), $0.link, $0.note.isEmpty ? nil : .muted("currently \($0.note)"))
         }
         let period: HTML = end.map { "before \(HTML.time($0))" } ?? "in the next 7 days"
         add(rows, forecast.nextPageToken, "scheduled run", effect, when: " \(period)")
