@@ -11,11 +11,11 @@ from nodes import ROOT, interrupt_on_signals
 PICTURES = [
     ("overview", "/", 809, "light"),
     ("flow", "/jobs/rebuild-warehouse", 810, "light"),
-    ("job", "/jobs/ledger-export", 1270, "dark"),
+    ("job", "/jobs/ledger-export", 1212, "dark"),
     ("timeline", "/schedules/-/coming", 800, "light"),
     ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),
     ("graph", "/events/-/graph", 800, "light"),
-    ("execution", "/executions/{failed}", 600, "light"),
+    ("execution", "/executions/{failed}", 535, "light"),
 ]
 
 

@@ -121,7 +121,7 @@ class Forms(EstateTest):
         self.foresees("queue 'biling' does not exist yet")
         self.fill({"Queue": "billing", "Hosts": "host = nowhere"})
         self.press("Create")
-        self.is_told("nowhere")
+        self.sees("no worker matching 'host = nowhere'", "Add host…")
 
     def test_a_narrowed_operator_without_scripts(self):
         self.forget("/jobs/own")

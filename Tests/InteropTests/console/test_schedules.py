@@ -165,6 +165,7 @@ class Schedules(ConsoleTest):
         self.open("/events")
         self.press("Publish…")
         self.fill({"Name": "vm.created", "Key": "db9", "Payload": '{"address": "10.4.0.19"}'})
+        self.sees("This event triggers 1 job", "register-dns")
         self.press("Publish")
         event = self.site.get(f"/events/-/{self.last_name}")
         self.assertEqual((event["key"], event["payload"]), ("db9", {"address": "10.4.0.19"}))

@@ -20,7 +20,8 @@ enum IncidentPages {
       "Incidents", refresh: 2,
       [
         .heading("Incidents", actions: [silenceButton(visit)]), NoticePages.tabs(.incidents),
-        incidents.html(ifEmpty: "No incidents are open."), listing.pager(list.nextPageToken),
+        incidents.html(ifEmpty: "No incidents are open. Only jobs with recipients have incidents."),
+        listing.pager(list.nextPageToken),
         try await NoticePages.oversight(visit),
       ])
   }
