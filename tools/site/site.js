@@ -1,0 +1,6 @@
+// The theme wraps each Copy button in a <nav>, which screen readers would list as a landmark.
+function removeLandmarks() {
+  for (const wrapper of document.querySelectorAll(".md-code__nav")) wrapper.role = "none";
+}
+removeLandmarks();
+new MutationObserver(removeLandmarks).observe(document.body, { childList: true, subtree: true });
