@@ -856,7 +856,7 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .by-run table td:last-child { width: 100% }
 .by-run table :is(th, td) { padding: 0 8px }
 .by-run table tr > :first-child { position: sticky; left: 0; z-index: 1; max-width: 36vw; background: var(--page) }
-.by-run table td { min-width: 96px; height: 40px }
+.by-run table td { min-width: 110px; height: 40px }
 .by-run td a { display: block }
 .by-run .share { display: block; width: 80px; height: 3px; margin-top: 2px; fill: var(--tone); opacity: .6 }
 .by-run tbody tr:last-child th { font: inherit; font-size: 12px; font-weight: 600 }
@@ -1267,8 +1267,10 @@ export function reasonToHold(change) {
 #checklist { margin: 0; padding-block: 0; list-style: none }
 #checklist li { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; padding-block: 10px }
 #checklist li + li { border-top: 1px solid var(--line) }
-#checklist li > :first-child { flex: 1 1 280px; min-width: 0 }
-.affected { margin: 4px 0 12px; line-height: 26px }
+#checklist li > :first-child { flex: 1 1 280px; min-width: 0; padding-left: 64px }
+#checklist .badge { float: left; margin-left: -64px }
+.affected { margin: 0 0 12px; line-height: 26px }
+.preview > p { margin-bottom: 6px }
 :root[data-nochecklist] section:has(#checklist), .next-step:empty { display: none }
 .callout .next-step { margin-top: 4px; color: inherit }
 
@@ -2431,7 +2433,7 @@ export function timeText(date, timeZone = chosen, now = new Date(), format = "")
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
   if (format === "clock") return clock;
   if (format === "day") return `${at.day} ${at.month}`;
-  let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
+  let day = `${at.day} ${at.month} ${at.year === today.year || Math.abs(date - now) < 31 * 86400e3 ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 3 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }
