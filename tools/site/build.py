@@ -35,6 +35,10 @@ def stage(project: Path) -> None:
     shutil.copytree(ROOT / "docs", docs, ignore=shutil.ignore_patterns("internals"))
     index = (docs / "README.md").read_text("utf-8").partition("\n## Internals\n")[0]
     (docs / "README.md").write_text(index, "utf-8")
+    # The changelog's long sections outrank the guides, and Zensical cannot lower a page's rank.
+    changelog = docs / "operate/changelog.md"
+    front_matter = "---\nsearch:\n  exclude: true\n---\n\n"
+    changelog.write_text(front_matter + changelog.read_text("utf-8"), "utf-8")
     (docs / "assets").mkdir()
     shutil.copy(ROOT / "Sources/4-Runtime/Console/Assets/icon.svg", docs / "assets/carillon.svg")
     for name in "site.css", "site.js":
