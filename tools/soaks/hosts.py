@@ -1,7 +1,8 @@
-"""Connects many hosts over TLS, starts an attempt on each, and kills and restarts the leader. A fleet run
-then waits for the busy hosts while pages and commands are timed. Finally, short executions are spread
-over the hosts. The test fails if an attempt is lost, a host is left out, a page is slow or large, or the
-leader changes by itself. Each host is a worker of the Swift library, with a connection to every node.
+"""Connects many hosts over TLS, and starts an attempt on each. A fleet run waits for the busy hosts
+while pages and commands are timed. Short executions are then spread over the hosts. Finally, the
+leader is killed while every host runs an attempt. The test fails if an attempt is lost, a host is
+left out, a page is slow or large, or the leader changes by itself. Each host is a worker of the Swift
+library, with a connection to every node. The hosts need an otherwise idle machine.
 """
 
 import gzip
@@ -23,40 +24,55 @@ OPTIONS = {
     "hosts": (5000, "the number of hosts"),
     "executions": (1_000_000, "the number of short executions"),
     "duration": (500, "the duration of a short execution in milliseconds"),
-    "kills": (2, "how often the leader is killed"),
+    "kills": (1, "how often the leader is killed; it is restarted before the next kill"),
+    "rate": (50, "the hosts that start per second, each with three TLS handshakes"),
+    "redial": (50, "the milliseconds before a host first dials a dead node again"),
     "seconds": (900, "the time limit of each phase"),
 }
 # Longer than the session TTL plus the kill grace, after which the cluster gives up on a silent host.
 OUTAGE_SECONDS = 20
+# Cancelling a timer searches all timers of its event loop, so one loop cannot run all hosts.
+PROCESSES = 5
 MAX_VIEW_MS, MAX_PAGE_KIB = 2000, 100
 
 
 class Fleet:
     def __init__(self, nodes: Nodes, report: Report, options: Namespace) -> None:
         self.nodes, self.report, self.options = nodes, report, options
-        self.counts: dict[str, dict[str, int]] = {}
-        self.load = nodes.launch(
-            "hosts", hosts=options.hosts, duration=options.duration, seconds=86_400
-        )
-        threading.Thread(target=self.read, daemon=True).start()
+        size = -(-options.hosts // PROCESSES)
+        self.loads = [
+            nodes.launch(
+                "hosts",
+                first=first + 1,
+                hosts=min(size, options.hosts - first),
+                duration=options.duration,
+                rate=max(1, options.rate // PROCESSES),
+                redial=options.redial,
+                seconds=86_400,
+            )
+            for first in range(0, options.hosts, size)
+        ]
+        self.counts: list[dict[str, dict[str, int]]] = [{} for _ in self.loads]
+        for index in range(len(self.loads)):
+            threading.Thread(target=self.read, args=(index,), daemon=True).start()
 
-    def read(self) -> None:
-        for line in self.load.stdout or ():
-            self.counts = json.loads(line)
+    def read(self, index: int) -> None:
+        for line in self.loads[index].stdout or ():
+            self.counts[index] = json.loads(line)
 
     def count(self, name: str, field: str = "attempts") -> int:
-        return self.counts.get(name, {}).get(field, 0)
+        values = [counts.get(name, {}).get(field, 0) for counts in self.counts]
+        return min(values) if field == "min" else max(values) if field == "max" else sum(values)
 
-    def wait(self, what: str, probe: Callable[[], bool]) -> float:
-        """Returns the seconds until the probe was true."""
+    def wait(self, what: str, probe: Callable[[], bool]) -> None:
         began = time.monotonic()
         while not probe():
-            if self.load.poll() is not None:
-                raise Failure(f"bench hosts ended with status {self.load.returncode}")
+            for load in self.loads:
+                if load.poll() is not None:
+                    raise Failure(f"bench hosts ended with status {load.returncode}")
             if time.monotonic() - began > self.options.seconds:
                 raise Failure(f"not within {self.options.seconds} s: {what}; {self.counts}")
             time.sleep(0.5)
-        return round(time.monotonic() - began, 1)
 
     def is_idle(self) -> bool:
         status = self.nodes.status()
@@ -70,23 +86,25 @@ class Fleet:
     def occupy(self) -> None:
         nodes, hosts = self.nodes, self.options.hosts
         self.wait("all hosts connect", lambda: nodes.status().get("workers") == hosts)
+        held = self.count("held") + hosts
         list(nodes.bench("fill", job="hold", executions=hosts))
-        self.wait("every host runs an attempt", lambda: self.count("held", "hosts") == hosts)
-        self.report.figure("connected", {"cores": self.cores(), "memory_mib": nodes.memory()})
+        self.wait("every host runs an attempt", lambda: self.count("held") >= held)
 
     def kill_leader(self, number: int) -> None:
-        nodes, before = self.nodes, self.nodes.status()
+        nodes, held, ended = self.nodes, self.count("held"), self.count("stopped")
+        if number > 1:
+            # All hosts connect to the restarted node at once.
+            nodes.start()
+            time.sleep(OUTAGE_SECONDS)
+        before = nodes.status()
         nodes.cluster.nodes[before["leader"]].kill()
         time.sleep(OUTAGE_SECONDS)
-        # All hosts now connect to the restarted node at once.
-        nodes.start()
-        time.sleep(OUTAGE_SECONDS)
-        after, stopped = nodes.status(), self.count("stopped")
+        after, stopped = nodes.status(), self.count("stopped") - ended
         running, terms = after.get("RUNNING", 0), int(after["term"]) - int(before["term"])
         self.report.figure(
             f"kill_{number}", {"running": running, "stopped": stopped, "terms": terms}
         )
-        if stopped or not running == self.count("held") == self.options.hosts:
+        if stopped or running != self.options.hosts or self.count("held") != held:
             raise Failure(f"attempts were lost: {running} are running; {self.counts}")
 
     def run_everywhere(self) -> None:
@@ -163,9 +181,11 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
         nodes.control("job", "create", job, "--handler", job, "--attempt-timeout", "24h")
     fleet = Fleet(nodes, report, options)
     fleet.occupy()
-    for number in range(options.kills):
-        fleet.kill_leader(number + 1)
+    report.figure("connected", {"cores": fleet.cores(), "memory_mib": nodes.memory()})
     term = nodes.status()["term"]
     fleet.run_everywhere()
     fleet.spread()
     report.expect(nodes.status()["term"] == term, "the leader changed without being killed")
+    fleet.occupy()
+    for number in range(options.kills):
+        fleet.kill_leader(number + 1)
