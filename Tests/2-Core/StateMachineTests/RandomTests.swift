@@ -74,6 +74,7 @@ import Units
         DeleteJobRequest(job: name, liveExecutions: pick(how) ?? .refuse))
     case 3:
       node.send(.renameJob, RenameJobRequest(job: name, newName: "renamed"))
+      model.update(with: node.output)
       node.send(.renameJob, RenameJobRequest(job: "renamed", newName: name))
     case 4, 5, 6, 7, 8:
       _ = node.enqueue(name) { request in
