@@ -84,8 +84,12 @@ extension ArraySlice<UInt8> {
 
   /// Returns nil unless the bytes are ASCII without NUL.
   fileprivate func ascii(at range: Range<Int>) -> String? {
-    let text = self[offsets: range]
-    return text.allSatisfy { Int8(bitPattern: $0) > 0 }
-      ? String(decoding: text, as: UTF8.self) : nil
+    // Without optimization, an iterator would allocate for each byte.
+    var offset = range.lowerBound
+    while offset < range.upperBound {
+      guard Int8(bitPattern: self[startIndex + offset]) > 0 else { return nil }
+      offset += 1
+    }
+    return String(decoding: self[offsets: range], as: UTF8.self)
   }
 }

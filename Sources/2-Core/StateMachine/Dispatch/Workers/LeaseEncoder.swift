@@ -55,7 +55,12 @@ public struct LeaseEncoder: Sendable {
 
     /// Returns nil if the record differs from the template's in more than its payload.
     func lease(_ execution: RecordID, token: RecordID, _ creation: Bytes) -> Bytes? {
-      guard creation.starts(with: head) else { return nil }
+      // Without optimization, `starts(with:)` would allocate for each byte.
+      var matched = 0
+      while matched < head.count {
+        guard matched < creation.count, creation[matched] == head[matched] else { return nil }
+        matched += 1
+      }
       var record = RecordReader(creation[head.count...])
       let payload = record.slice(record.count())
       guard record.isAtEnd, !record.isDamaged else { return nil }

@@ -31,8 +31,9 @@ struct ExecutionTable: Sendable {
   func slot(of id: RecordID) -> Int32? { slotsByID.index(of: id) { self[$0].id } }
 
   subscript(slot: Int32) -> LiveExecution {
-    @inline(__always) _read {
-      yield chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
+    // A `_read` accessor would allocate its frame wherever it is not inlined.
+    @inline(__always) get {
+      chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
     }
     // Every change to an execution goes through this accessor, so the chunk's summary is never out
     // of date.
