@@ -149,7 +149,10 @@ extension SchedulingLeader {
     let skips = try leader.skips
     let ran = leader.creationRecords.reduce(0) { $0 + $1.standsFor }
     let left = skips.filter(\.madeUpBy.isEmpty).reduce(0) { $0 + $1.count }
-    #expect(Int64(ran + left) == (now - hour(0)).milliseconds / 3_600_000)
+    // No run ends here, so with `each`, the runs behind a missed one still wait for their turn.
+    let waiting = leader.state.buffered.reduce(0) { $0 + Int64($1.standsFor) }
+    #expect(waiting == 0 || policy == .each)
+    #expect(Int64(ran + left) + waiting == (now - hour(0)).milliseconds / 3_600_000)
     #expect(leader.refusals.isEmpty)
   }
 }

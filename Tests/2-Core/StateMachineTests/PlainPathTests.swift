@@ -29,7 +29,9 @@ import Units
       job.name = name
       (header.kind, body) = (.updateJob, UpdateJobRequest(job: job, updateMask: [field]).encoded())
     case 1, 2:
-      let reset = UpdateJobRequest(job: Job(name: name), updateMask: Self.edits.map(\.field))
+      // Machine version 8 rejects a mask that has the newer fields.
+      let fields = random.below(2) == 0 ? ["priority", "concurrency"] : Self.edits.map(\.field)
+      let reset = UpdateJobRequest(job: Job(name: name), updateMask: fields)
       (header.kind, body) = (.updateJob, reset.encoded())
     case 3 where name == "b":
       let deletion = DeleteJobRequest(job: name, liveExecutions: .orphan)
@@ -56,8 +58,8 @@ import Units
   /// Adds a field with its default value, which only the full decoder accepts.
   private func general(_ command: Command) -> Command {
     var command = command
-    if command.header.kind == .enqueue { command.body.appendField(5, varint: 0) }
-    if command.header.kind == .complete { command.body.appendField(2, varint: 0) }
+    guard [.enqueue, .complete].contains(command.header.kind) else { return command }
+    command.body.appendField(command.header.kind == .enqueue ? 5 : 2, varint: 0)
     #expect(PlainEnqueue(command.body[...]) == nil)
     #expect(PlainCompletion(command.body[...]) == nil)
     return command
@@ -70,12 +72,15 @@ import Units
     node.grant("runner", .runner)
     for name in ["a", "b"] { _ = node.job(name) }
     let sessions = [node.session("v", capacity: 100), node.session("w", capacity: 100)]
-    (node.machine.settings.payloadLimit, node.machine.settings.queueDepth) = (5_000, 20)
+    node.machine.settings.payloadLimit = 5_000
     var other = node
     other.output.wantsGrants = false
     var (grants, encoder) = ([Grant](), LeaseEncoder())
     var (plainEntries, leases) = (0, 0)
-    for _ in 0..<40 {
+    for round in 0..<40 {
+      // A queue that stayed full would send every enqueue down the general path.
+      node.machine.settings.queueDepth = round % 2 == 0 ? 20 : 1_000
+      other.machine.settings.queueDepth = node.machine.settings.queueDepth
       let commands = (0..<20).map { _ in command(&grants, &random) }
       let outcomes = (plain: node.apply(commands), general: other.apply(commands.map(general)))
       for (plain, general) in zip(outcomes.plain, outcomes.general) {
@@ -101,7 +106,8 @@ import Units
       grants += granted
     }
     #expect(node.store == other.store)
-    #expect(plainEntries >= 5 && leases >= 20)
+    #expect(plainEntries >= 5)
+    #expect(leases >= 20)
   }
 
   @Test func leaseTemplateServesTheOtherExecutionsOfABatch() throws {
