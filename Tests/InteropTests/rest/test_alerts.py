@@ -120,6 +120,14 @@ class Alerts(Surfaces, unittest.TestCase):
             for subject in subjects:
                 self.assertIn(subject, findings[check]["finding"])
 
+    def assert_advice(self, subject, markup):
+        """The console words the next step for its own buttons, where the API names commands."""
+        advice = re.search('next-step">(.+?)</p>', markup)[1]
+        self.assertNotIn("clusterctl", advice)
+        known = {"broken": "run the job again", "placed": "another host", "hangs": "Cancel the run"}
+        if subject in known:
+            self.assertIn(known[subject], advice)
+
     def test_the_overview_has_a_row_for_each_alert(self):
         page, alerts = self.page("/", self.admin), self.alerts()
         self.assertIn(
@@ -132,21 +140,21 @@ class Alerts(Surfaces, unittest.TestCase):
                 # The row links to the failed run instead of suggesting commands.
                 self.assertIn(f"/executions/{alert['health']['execution']}", rows[subject])
             else:
-                self.assertIn(alert["nextStep"], rows[subject])
+                self.assert_advice(subject, rows[subject])
             self.assertIn(STATES.get(subject, "").title(), rows[subject])
         self.assertIn(f"/executions/{alerts['hangs']['health']['execution']}/cancel", rows["hangs"])
         self.assertIn("/consumers/cmdb/skip", rows["cmdb"])
         self.assertNotIn("<b>no disk", page)
 
     def test_lists_and_pages_of_jobs_show_the_health(self):
-        listed, alerts = self.ctl("job", "list"), self.alerts()
+        listed = self.ctl("job", "list")
         for job, state in (STATES | {"fine": "HEALTHY"}).items():
             self.assertRegex(listed, rf"(?m)^{job} .* {state.lower()} ")
             self.assertRegex(self.ctl("job", "get", job), rf"health +{state.lower()}")
             page = html.unescape(self.page(f"/jobs/{job}", self.admin))
             self.assertIn(state.title(), page)
             if job in STATES:
-                self.assertIn(alerts[job]["nextStep"], page)
+                self.assert_advice(job, page)
                 tab = self.page(f"/jobs?only={state.lower()}", self.admin)
                 self.assertEqual(re.findall('<tr data-key="(.*?)"', tab), [job])
 
