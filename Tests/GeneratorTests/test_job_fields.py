@@ -9,6 +9,7 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 INPUTS = ["proto", "tools/generator"]
 INPUTS += ["Sources/4-Runtime/Console/Assets", "Sources/3-IO/Functions/Assets"]
+INPUTS += ["Sources/4-Runtime/Node/Metrics", "Sources/3-IO/Telemetry/Metrics"]
 
 
 class JobFieldTests(unittest.TestCase):

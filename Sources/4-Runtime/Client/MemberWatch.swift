@@ -60,7 +60,7 @@ final class MemberWatch {
 
   /// Checks an address again, on a new connection, which a load balancer may send to another node.
   ///
-  /// - Parameter mayKeepConnection: whether to try the current connection first if calls can go to another
+  /// - Parameter mayKeepConnection: whether to try the current connection first if calls can use another
   ///   node meanwhile. A slow leader makes all workers time out at once, and their TLS handshakes would
   ///   slow it down further.
   func recheck(_ index: Int, mayKeepConnection: Bool = false) {

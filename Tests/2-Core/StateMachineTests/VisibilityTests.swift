@@ -133,6 +133,7 @@ import Units
   @Test func workerDownloadsOnlyTheBundlesThatItMayRun() throws {
     var node = SingleNode.withTwoTeams()
     for name in ["a", "b"] { node.deploy(name, files: name, jobs: [name: "run-\(name)"]) }
+    _ = node.job("render") { $0.queue = "gpu" }
     func bundles(of principal: String) -> [String] {
       ["a", "b"].filter { node.machine.mayDownload(SingleNode.bundle($0), as: principal) }
     }
@@ -147,7 +148,8 @@ import Units
     node.send(.openSession, OpenSessionRequest(hello: hello), principal: "queue")
     _ = node.enqueue("b") { $0.queue = "gpu" }
     let grants = node.dispatch(node.machine.allSessions.map(\.id))
-    #expect(grants.count == 1 && bundles(of: "queue") == ["b"] && bundles(of: "module") == ["a"])
+    #expect(grants.count == 1)
+    #expect(bundles(of: "queue") == ["b"] && bundles(of: "module") == ["a"])
   }
 
   @Test(arguments: SingleNode.narrowings)

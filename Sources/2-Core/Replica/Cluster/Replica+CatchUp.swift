@@ -92,8 +92,8 @@ extension Replica {
   }
 
   /// How long the leader collects commands for its next entry. Each kept entry costs memory, however few
-  /// commands it holds. The pause grows with their number, which therefore grows only with the square root
-  /// of the catch-up's duration.
+  /// commands it holds. The pause grows with their number, which therefore grows only with the square
+  /// root of the catch-up's duration.
   var entryPause: TimeSpan {
     let kept = leadership.catchUps.reduce(0) { max($0, machine.index.distance(from: $1.index)) }
     guard kept > limits.retainedEntries else { return .zero }

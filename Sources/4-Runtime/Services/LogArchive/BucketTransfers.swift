@@ -40,7 +40,8 @@ final class BucketTransfers {
     }
   }
 
-  /// Stops at the first failure other than a lost object. That failure also stands for the remaining requests.
+  /// Stops at the first failure other than a lost object. That failure also stands for the remaining
+  /// requests.
   private static func perform(
     _ works: [Work], connect: @escaping @Sendable () throws -> BucketClient
   ) async -> [Outcome] {

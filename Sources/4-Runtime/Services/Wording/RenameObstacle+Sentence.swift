@@ -9,7 +9,10 @@ extension RenameObstacle {
       case .manifest:
         "the manifest of a module\(name) declares or runs it: change the manifest instead"
       case .binding:
-        "a binding\(name) covers only one of the two names: an admin must grant its role for both or neither"
+        """
+        a binding\(name) covers only one of the two names: an admin must grant its role for both or \
+        neither
+        """
       case .step: "that would change what a flow\(name) can run: edit the flow's steps first"
       case .liveFlow:
         "a flow\(name) is using one of the two names: wait for its run to end, or cancel it"

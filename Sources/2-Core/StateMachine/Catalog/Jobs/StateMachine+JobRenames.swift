@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// Renames a job. Everything that refers to the job either follows, or prevents the rename (decision 0084).
+/// Renames a job. Everything that refers to the job either follows, or prevents the rename
+/// (decision 0084).
 extension StateMachine {
   private static let maxRenames = 1_000
 

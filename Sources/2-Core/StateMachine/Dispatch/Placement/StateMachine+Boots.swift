@@ -59,7 +59,8 @@ extension StateMachine {
 
   /// The command of a connection test. Its result is the host's boot ID and its uptime in seconds.
   static let bootProbe =
-    #"(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime && echo "\"$b ${u%%.*}\"" >&3) || true"#
+    "(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime"
+    + #" && echo "\"$b ${u%%.*}\"" >&3) || true"#
 
   /// Starts an added host's boot jobs, and returns when to look for its next boot, if any job needs that.
   mutating func noteBoot(of host: AddedHost, _ result: Bytes, _ output: inout ApplyOutput)

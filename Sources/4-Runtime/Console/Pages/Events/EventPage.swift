@@ -62,10 +62,16 @@ enum EventPage {
       _ = try await send(values, dryRun: true)
       let graph = try await EventGraph(from: values.text("name"), visit)
       let jobs = graph.edges.map { edge -> HTML in
-        "<li>\(HTML.job(edge.to.name))\(if: !edge.condition.isEmpty, " if ")\(HTML.code(edge.condition))</li>"
+        """
+        <li>\(HTML.job(edge.to.name))\(if: !edge.condition.isEmpty, " if ")\
+        \(HTML.code(edge.condition))</li>
+        """
       }
       return .warnings(graph.omissions.sorted())
-        + #"<p>This event triggers <b>\#(jobs.count.of("job"))</b>.</p><ul class="affected">\#(jobs)</ul>"#
+        + """
+        <p>This event triggers <b>\(jobs.count.of("job"))</b>.</p>\
+        <ul class="affected">\(jobs)</ul>
+        """
     }
     return form.submits("Publish") { values in
       let item = try await send(values, dryRun: false).items.first
