@@ -33,7 +33,8 @@ class Manual(ConsoleTest):
     def test_the_search_works_in_the_console_and_from_files(self):
         for start in f"{self.site.url}/docs", (BIN / "manual/guides/jobs.html").as_uri():
             with self.subTest(start):
-                self.page.goto(start, wait_until="networkidle")
+                self.page.goto(start)
+                expect(self.page.locator("[role=combobox]")).to_be_attached()
                 self.page.get_by_role("button", name="Search").first.click()
                 self.page.get_by_role("combobox").press_sequentially("renew certificates")
                 self.page.locator("a[href*='certificates.html?h=']").first.click()
@@ -64,7 +65,8 @@ class Manual(ConsoleTest):
     def test_a_guide_is_accessible_and_fits_a_phone(self):
         for scheme in "light", "dark":
             page = self.profile(color_scheme=scheme).new_page()
-            page.goto(f"{self.site.url}/docs/guides/flows.html", wait_until="networkidle")
+            page.goto(f"{self.site.url}/docs/guides/flows.html")
+            expect(page.locator("[role=combobox]")).to_be_attached()
             self.assertEqual(violations(page), [])
             photograph(page, f"manual-{scheme}")
             page.set_viewport_size(PHONE)
