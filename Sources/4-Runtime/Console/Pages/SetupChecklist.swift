@@ -2,7 +2,7 @@ import Messages
 
 /// The overview's checklist for a new cluster. The cluster's state decides which items are done.
 enum SetupChecklist {
-  /// A cluster with more jobs is no longer new, so its overview saves the checklist's reads.
+  /// With more jobs than this, the overview omits the checklist and the calls that it needs.
   private static let maxJobs = 50
 
   static func html(_ status: ClusterStatus, _ visit: RequestContext) async throws -> HTML {

@@ -74,7 +74,7 @@ struct RenamedJobs: Sendable {
   }
 }
 
-/// What depends on a job's name and cannot follow a rename.
+/// A resource that prevents a rename, because it depends on the job's name.
 public enum RenameObstacle: UInt8, Hashable, Sendable, CaseIterable {
   case manifest = 1
   case binding, step, liveFlow, freeze, listener, consumer, alert, hold, operation
