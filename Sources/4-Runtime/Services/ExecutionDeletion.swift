@@ -15,7 +15,15 @@ struct ExecutionDeletion {
 
   private static let maxConcurrentParts = 16
 
+  /// Looks the idempotency key up first, because apply checks it only after the parts are gone.
   func start() {
+    guard let key = header.idempotency else { return deleteAll() }
+    context.node.query(Query(.keyedAnswer, key.encoded()), for: call) { known in
+      if case .success = known.result { deleteAll() } else { call.finish(known) }
+    }
+  }
+
+  private func deleteAll() {
     readKeys(of: run) { answer in
       guard case .success(let body) = answer.result,
         context.node.readMachine({ $0.denial(of: Command(header, body: body)) }) == nil

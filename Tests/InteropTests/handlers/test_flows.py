@@ -134,6 +134,11 @@ class Flows(FlowCase):
             ids = earlier | later | {alone}
             return {one for one in ids if self.api.ask("GET", f"/executions/{one}").status != 404}
 
+        key = {"Idempotency-Key": "used"}
+        for run, status in (self.ended(self.execute("good"))["id"], 200), (first, 400):
+            self.assertEqual(self.api.ask("DELETE", f"/executions/{run}", None, key).status, status)
+        self.assertEqual(stored(), earlier | later | {alone})
+
         for run, left in (second, earlier | {alone}), (first, {alone}):
             self.ctl("execution", "delete", run, "--yes")
             # The next round of retention removes the items.
