@@ -68,13 +68,50 @@ import Units
     #expect((node.flowNodes(id).last?.execution?.endReason == "CONDITION_NOT_MET") == !runs)
   }
 
-  @Test(arguments: ["outputs.a.row > 0", "NOT outputs.a.row = 0"], [false, true])
-  mutating func aMisspeltOutputFailsTheRun(condition: String, sourceFails: Bool) throws {
+  @Test(arguments: [
+    ("payload.n > 8 AND payload.payload.n = 9", true), ("payload.n > 9", false),
+    ("payload.id = 7 AND payload.event = made", true), ("NOT payload.n:*", false),
+  ])
+  mutating func aConditionReadsThePayloadOfAnEvent(condition: String, runs: Bool) throws {
+    node.stepJob("f", ["a"]) { $0.steps[0].condition = condition }
+    let event =
+      #"{"event":"made","id":"x","offset":1,"time":"","source":"","payload":{"n":9,"id":7}}"#
+    _ = node.enqueue("f") { $0.payload = Bytes(event.utf8) }
+    #expect(try node.runToEnd() == (runs ? "a" : ""))
+  }
+
+  @Test mutating func aConditionOnTheResultOfANestedFlowFailsTheRun() throws {
+    node.stepJob("inner", ["a"])
+    node.stepJob("f", ["inner job", "b:inner"]) { $0.steps[1].condition = "results.inner.a:*" }
+    let id = node.enqueue("f")
+    #expect(try node.runToEnd() == "a")
+    #expect(node.flowTop(id).failedPart?.endReason == "OUTPUT_MISSING")
+  }
+
+  @Test(arguments: ["{}", #"{"x":1}"#])
+  mutating func aSkippedStepNeedsNoList(payload: String) throws {
+    node.stepJob("f", ["a", "b:a /payload/x"]) { $0.steps[1].condition = "payload.x:*" }
+    let id = node.enqueue("f") { $0.payload = Bytes(payload.utf8) }
+    #expect(try node.runToEnd() == "a")
+    #expect(node.flowTop(id).state == (payload == "{}" ? .completed : .failed))
+  }
+
+  @Test mutating func aCleanupStepPrefersTheOutputsOfTheStepsThatItUndoes() throws {
+    node.stepJob("f", ["a", "b:a", "end always"]) { $0.steps[2].undoes = ["a"] }
+    _ = node.enqueue("f")
+    try step(writing: "vm=1")
+    try step(writing: "vm=2 x=3")
+    #expect(try step() == "vm=1 x=3")
+  }
+
+  @Test(
+    arguments: ["outputs.a.row > 0", "NOT outputs.a.row = 0", "outputs.a.n > 0"], [false, true])
+  mutating func anUnusableOutputFailsTheRun(condition: String, sourceFails: Bool) throws {
     node.stepJob("f", ["a", "b:a"]) {
       ($0.steps[0].allowFailure, $0.steps[1].condition) = (true, condition)
     }
     let id = node.enqueue("f")
-    try step(writing: "rows=5", fails: sourceFails)
+    try step(writing: "rows=5 n=null", fails: sourceFails)
     _ = try node.runToEnd()
     // A step that failed is not expected to have written its outputs.
     #expect(node.flowTop(id).state == (sourceFails ? .completed : .failed))

@@ -122,6 +122,7 @@ class Flows(FlowCase):
         self.ended(first)
         self.ctl("execution", "requeue", first, "--wait", status=None)
         second = self.top("outer")
+        self.assertIn("bad: exit code 1", self.ctl("execution", "list", "--job", "outer").stdout)
 
         def parts(run):
             nodes = self.api.ok("GET", f"/executions/{run}/flow")["nodes"]
@@ -195,6 +196,18 @@ class Steps(FlowCase):
         manifest = json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})
         module = write(self.folder / "m", (files or {}) | {"module.json": manifest})
         self.ctl("module", "apply", module)
+
+    def test_a_step_that_would_be_skipped_unexpectedly_causes_a_warning(self):
+        cases = [
+            ("a allow-failure", "c:a,b", True),
+            ("a allow-failure", "c:b", False),
+            ("a", "c:b", True),
+            ("a", "c:b when=failure", False),
+        ]
+        for index, (first, last, warns) in enumerate(cases):
+            steps = [f"--step={step} -- true" for step in (first, "b:a when=failure", last)]
+            said = self.ctl("job", "create", f"f{index}", *steps).stderr
+            self.assertEqual("step 'c' is skipped" in said, warns, (first, last))
 
     def test_every_kind_of_handler_gets_its_host_its_item_and_nested_results(self):
         kinds = {"py": ".py#run", "ts": ".ts", "sh": ".sh"}

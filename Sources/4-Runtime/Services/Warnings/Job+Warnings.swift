@@ -39,6 +39,17 @@ extension Job {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
     }
+    let onFailure = Set(steps.filter { $0.when == .failure }.map(\.name))
+    let canGoOn =
+      steps.contains(where: \.allowFailure) || [.continue, .ignore].contains(childPolicy)
+    for step in steps where !step.isCleanup && !(canGoOn && onFailure.isSuperset(of: step.needs)) {
+      guard let need = step.needs.first(where: onFailure.contains) else { continue }
+      let text = """
+        step '\(step.name)' is skipped unless a tolerated failure starts '\(need)': for a fallback, \
+        give '\(need)' a condition instead of when=failure; for a rollback, give both when=failure
+        """
+      warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
+    }
     let commands =
       [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
     for (subject, command) in commands where command.contains("\r\n") && launcher != "http" {

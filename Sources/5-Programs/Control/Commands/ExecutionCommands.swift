@@ -43,7 +43,7 @@ enum ExecutionText {
     if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
       return "approval \(approval.summary)"
     }
-    return execution.failureText
+    return execution.failedPart?.text ?? execution.failureText
   }
 
   static func attempt(_ execution: Execution) -> String {

@@ -83,7 +83,7 @@ enum FlowReason {
   static let branchSkipped = "BRANCH_SKIPPED"
   /// None of the steps in a cleanup step's `undoes` has started.
   static let nothingToUndo = "NOTHING_TO_UNDO"
-  /// The step's condition compares an output that a completed step did not write.
+  /// The step's condition needs an output or a result that an earlier step did not supply.
   static let outputMissing = "OUTPUT_MISSING"
   /// A run was cancelled, but one of its cleanup steps did not complete.
   static let cleanupFailed = "CLEANUP_FAILED"

@@ -209,7 +209,8 @@ extension StateMachine {
   private func checkLists(of steps: [FlowStep], in payload: Bytes, _ field: String) throws(Refusal)
   {
     let maxCount = Int(settings.flowWidth)
-    for step in steps {
+    // A condition may skip its step exactly when the list is missing.
+    for step in steps where step.condition.isEmpty {
       guard case .payload(let path) = step.listSource else { continue }
       let json = step.payload.isEmpty ? payload : step.payload
       do {

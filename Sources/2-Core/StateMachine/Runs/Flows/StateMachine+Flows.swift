@@ -157,7 +157,8 @@ extension StateMachine {
     {
       return part
     }
-    return steps.first { $0.status == .planned && !$0.reason.isEmpty }.map {
+    return steps.first { $0.status == .planned && !$0.reason.isEmpty && $0.rule.condition == 0 }.map
+    {
       FailedPart(path: $0.name, job: $0.job, state: .failed, endReason: $0.reason)
     }
   }

@@ -69,13 +69,16 @@ extension StateMachine {
   private func hasNothingToUndo(_ name: String, among members: [FlowMember], of id: RecordID)
     -> Bool
   {
-    guard flows[id]?.source.isWholeRun == true, let version = parentExecution(of: id)?.version,
-      let step = jobs[version: version].definition.steps.first(where: { $0.name == name }),
-      !step.undoes.isEmpty
-    else { return false }
+    let undone = undoneSteps(of: name, in: id)
+    guard flows[id]?.source.isWholeRun == true, !undone.isEmpty else { return false }
     return !members.contains {
-      step.undoes.contains($0.name) && ($0.hasStarted || $0.isKept || $0.hasCompletedWork)
+      undone.contains($0.name) && ($0.hasStarted || $0.isKept || $0.hasCompletedWork)
     }
+  }
+
+  private func undoneSteps(of name: String, in id: RecordID) -> [String] {
+    guard let version = parentExecution(of: id)?.version else { return [] }
+    return jobs[version: version].definition.steps.first { $0.name == name }?.undoes ?? []
   }
 
   // MARK: Outputs
@@ -134,7 +137,10 @@ extension StateMachine {
     {
       if flow.source.kind == .steps {
         let earlier = flow.members.ancestors(of: index).filter { !flow.members[$0].outputs.isEmpty }
-        writers += earlier.reversed().map { flow.members[$0] }
+        let latest = earlier.reversed().map { flow.members[$0] }
+        // Two steps may write the same name, and a cleanup step must remove what its own step created.
+        let undone = undoneSteps(of: flow.members[index].name, in: options.parent)
+        writers += latest.filter { undone.contains($0.name) } + latest
       }
       options = flow.source.options
     }

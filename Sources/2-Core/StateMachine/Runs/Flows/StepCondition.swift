@@ -57,12 +57,12 @@ struct StepCondition: Sendable, Hashable {
     }.map(\.name)
   }
 
-  /// Returns nil if the answer depends on an output that a completed step did not write. Otherwise, a
-  /// misspelt name would skip the step in every run, and nobody would be told.
+  /// Returns nil if the answer depends on a value that a completed step did not supply. Otherwise, a
+  /// mistake such as a misspelt name would skip the step in every run without an alert.
   func holds(payload: Bytes, parameters: [JSON.Member], isBackfill: Bool, members: [FlowMember])
     -> Bool?
   {
-    var bits = Self.scan(payload, for: self[.payload])
+    var bits = Self.scan(payload, for: payloadTerms(for: payload))
     for term in self[.params] {
       guard let value = parameters.first(where: { $0.key == term.key(at: 0) })?.value else {
         continue
@@ -73,20 +73,37 @@ struct StepCondition: Sendable, Hashable {
     }
     for match in members.flatMap(\.matches) where match.condition == id { bits |= match.terms }
     var missing: UInt64 = 0
+    // A step that runs a flow, or runs on many hosts, has no result of its own.
+    let nested = members.filter { $0.inner.contains { $0.kind != .children } }.map(\.name)
+    for term in self[.results] where nested.contains(term.key(at: 0)) { missing |= term.bit }
     for term in self[.outputs] {
       let (step, name) = (term.key(at: 0), term.key(at: 1))
       guard let source = members.first(where: { $0.name == step }) else { continue }
-      guard let text = source.outputs.first(where: { $0.key == name })?.value else {
-        if source.isDone, !source.hasFailed, !source.isBypassed, term.value != nil {
-          missing |= term.bit
-        }
-        continue
+      let json = source.outputs.first { $0.key == name }.map { term.operand($0.value) }
+      if let json, term.canCompare(json) {
+        bits |= Self.scan(json, for: [term], from: 2)
+      } else if source.isDone, !source.hasFailed, term.value != nil {
+        missing |= term.bit
       }
-      bits |= Self.scan(term.operand(text), for: [term], from: 2)
     }
     return filter.verdict {
       if $0.payloadBit == 0 { return .flag(isBackfill) }
       return missing & $0.payloadBit != 0 ? .unknown : .decided(bits & $0.payloadBit != 0)
+    }
+  }
+
+  /// Points the terms at an event's own payload, as in a listener's filter. A term keeps its path if
+  /// only the event itself has its first key.
+  private func payloadTerms(for payload: Bytes) -> [PayloadTerm] {
+    guard !self[.payload].isEmpty, let event = JobParameters.members(of: payload),
+      JobParameters.isEvent(event)
+    else { return self[.payload] }
+    return self[.payload].map { term in
+      let key = term.key(at: 0)
+      if event.value(named: key) != nil, event.value(named: "payload")?[key] == nil { return term }
+      var inner = term
+      inner.path.insert(.key(Bytes("payload".utf8)), at: 0)
+      return inner
     }
   }
 
@@ -123,6 +140,12 @@ extension PayloadTerm {
     json += rest
     var tokens = JSONTokens(json)
     return op == .has || tokens.scalar() == nil || !tokens.consumeEnd() ? quoted : json
+  }
+
+  /// Returns false if the term asks whether a value that is not a number is above or below a number.
+  fileprivate func canCompare(_ json: Bytes) -> Bool {
+    guard case .number = value, ![.equal, .notEqual, .has].contains(op) else { return true }
+    return "-0123456789".utf8.contains(json.first ?? 0)
   }
 
   /// Returns the key at an index of the path, or an empty string if there is no ASCII key.
