@@ -27,7 +27,9 @@ public final class Turn {
   /// Whether the task that ends the current turn has been submitted.
   private var isUnderWay = false
   private var hasRead = false
+  /// The work for the end of the turn; the second array only keeps its memory from turn to turn.
   private var endings: [() -> Void] = []
+  private var runningEndings: [() -> Void] = []
   private var listeners: [(TimeSpan) -> Void] = []
   /// Connections to flush; the second array only keeps its memory from turn to turn.
   private var waiting: [Connection] = []
@@ -113,9 +115,9 @@ public final class Turn {
       onReadBurst?()
     }
     if !endings.isEmpty {
-      let bodies = endings
-      endings = []
-      for body in bodies { body() }
+      swap(&endings, &runningEndings)
+      for body in runningEndings { body() }
+      runningEndings.removeAll(keepingCapacity: true)
     }
     isUnderWay = false
     // A flush may begin the next turn.

@@ -50,7 +50,9 @@ extension StateMachine {
         &output)
     }
     return answer(output) {
-      PublishEventsResponse(items: [publishedItem(id, offset: offset)]).encoded()
+      var response = Bytes()
+      appendPublished(id, offset: offset, to: &response)
+      return response
     }
   }
 

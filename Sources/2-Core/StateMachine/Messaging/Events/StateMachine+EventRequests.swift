@@ -16,25 +16,34 @@ extension StateMachine {
     let origin = EventOrigin(source: source, principal: principal)
     if let refusal = refuse(events: newEvents, from: origin) { throw refusal }
     if request.validateOnly { return answer(output) { PublishEventsResponse().encoded() } }
-    var response = PublishEventsResponse()
+    var response = Bytes()
+    if output.wantsAnswers { response.reserveCapacity(32 * newEvents.count) }
     for new in newEvents {
       let offset = new.notBefore == nil ? events.next : 0
       let id = publish(new, origin, &output)
-      if output.wantsAnswers { response.items.append(publishedItem(id, offset: offset)) }
+      if output.wantsAnswers { appendPublished(id, offset: offset, to: &response) }
     }
-    return answer(output) { response.encoded() }
+    return .success(response)
   }
 
-  /// Returns the response item for the event that was just published. Its listeners' executions
-  /// have the ids that follow the event's id.
-  func publishedItem(_ id: RecordID, offset: UInt64) -> PublishEventsResponse.Item {
+  /// Adds the event that was just published to an encoded `PublishEventsResponse`. Its listeners'
+  /// executions have the ids that follow the event's id.
+  func appendPublished(_ id: RecordID, offset: UInt64, to response: inout Bytes) {
     guard UInt32(id.position) + 1 < entry.position else {
-      return .init(id: id.text, offset: offset)
+      // Without executions, the item's length fits in one byte.
+      response.appendFieldHeader(1, length: 0)
+      let start = response.count
+      response.appendField(1, content: id.text.utf8)
+      if offset != 0 { response.appendField(2, varint: offset) }
+      response[start - 1] = UInt8(response.count - start)
+      return
     }
     let started = (UInt32(id.position) + 1..<entry.position).map {
       RecordID(index: entry.index, position: UInt16($0))
     }.filter { executions.slot(of: $0) != nil }
-    return PublishEventsResponse.Item(id: id.text, offset: offset, executions: started.map(\.text))
+    let item = PublishEventsResponse.Item(
+      id: id.text, offset: offset, executions: started.map(\.text))
+    response += PublishEventsResponse(items: [item]).encoded()
   }
 
   /// The maximum number of events in one request.
