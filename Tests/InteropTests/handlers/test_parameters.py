@@ -180,6 +180,21 @@ class Parameters(NodeCase):
             listed = self.output("execution", "get", run, "-o", "json")
             self.assertNotEqual(json.loads(listed)["state"], "COMPLETED")
 
+    def test_the_leader_validates_the_values_for_a_worker_that_cannot(self):
+        self.ctl("job", "create", "plain", "--handler", "h", "--queue", "q")
+        flow = {"name": "flow", "event": "m.go", "payloadSchema": SCHEMA}
+        self.ctl("module", "apply", self.module([], [flow | {"steps": [{"name": "plain"}]}]))
+        hello = {"name": "own", "handlers": [{"name": "h"}], "capacity": 1, "queues": ["q"]}
+        session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
+
+        def leases(service):
+            self.api.ok("POST", "/modules/m/hooks/go", {"service": service})
+            return len(self.api.ok("POST", f"{session}:lease", {}).get("leases", []))
+
+        self.assertEqual(leases("mail"), 0)
+        self.assertIn("service must be one of", self.next_run("plain"))
+        self.assertEqual(leases("db"), 1)
+
     def test_new_keys_warn_about_waiting_executions(self):
         job = {"name": "keyed", "command": "true"}
         self.ctl("module", "apply", self.module([job]))

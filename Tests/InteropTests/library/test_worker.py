@@ -49,6 +49,18 @@ class Handlers(Case):
         self.assertEqual(ended.logs, "printed\n")
         self.assertEqual(json.loads(ended.result), json.loads(printed)["result"])
 
+    def test_invalid_items_reach_no_handler_and_use_up_no_slot(self):
+        seen = []
+        handlers = {"list": lambda c: [7, 8, 1, 9, 0], "small": lambda c: seen.append(c.payload)}
+        self.work(handlers, concurrency=1)
+        self.client.ensure_job("list")
+        self.client.ensure_job("small", payload_schema={"maximum": 1})
+        steps = [{"name": "list"}, {"name": "small", "for_each": "/results/list"}]
+        self.ended(self.begin("checked-items", {}, steps=steps))
+        self.assertEqual(seen, [1, 0])
+        failed = self.client.executions("job = small AND state = FAILED")
+        self.assertEqual([one.attempt for one in failed if "invalid item" in one.error], [1] * 3)
+
     def test_a_step_gets_its_host_its_item_and_the_results_of_all_items(self):
         handlers = {"item": lambda c: [c.host, c.item], "gather": lambda c: c.results}
         self.work(handlers, labels={"host": "db1"})

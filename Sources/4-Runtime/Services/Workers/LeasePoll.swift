@@ -13,6 +13,7 @@ final class LeasePoll {
   private let node: Node
   private let session: RecordID
   private let count: Int
+  private let check = LeaseCheck()
   private var held: [HeldLease] = []
   private var leases: [Lease] = []
   private var remainingBytes = LeasePoll.byteLimit
@@ -48,7 +49,7 @@ final class LeasePoll {
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
         try context.checkOwner(of: session, call)
         node.renewToken(of: call)
-        LeasePoll(call, node, session, max(1, Int(request.count))).start(request)
+        LeasePoll(call, node, session, max(1, Int(request.count))).start(request, context)
       } catch {
         call.fail(error, at: node.appliedPosition)
       }
@@ -62,7 +63,7 @@ final class LeasePoll {
     self.count = count
   }
 
-  private func start(_ request: LeaseExecutionsRequest) {
+  private func start(_ request: LeaseExecutionsRequest, _ context: ServiceContext) {
     // End the poll half a second before the call's deadline, or immediately if less time is left,
     // so that no lease is granted to a client that has given up.
     let wait = min(request.wait ?? LeasePoll.maxWait, LeasePoll.maxWait)
@@ -73,15 +74,16 @@ final class LeasePoll {
     }
     held = request.held
     isDrained = node.isDraining(session: session)
+    let checked = check.guarding(sink, of: session, call, context) { [self] _ in answer() }
     node.attach(
       session: session, lastGrant: request.lastGrant,
-      held: request.held.map { RecordID($0.token) }, isPoll: true, sink: sink)
+      held: request.held.map { RecordID($0.token) }, isPoll: true, sink: checked)
     guard !isOver else { return }
     node.credit(session: session, count, lastGrant: request.lastGrant)
     let duration = max(.zero, min(wait, left))
     timer = node.turn.eventLoop.assumeIsolated().scheduleTask(
       in: .microseconds(duration.microseconds)
-    ) { [self] in answer() }
+    ) { [self] in check.inTurn(answer) }
   }
 
   private var sink: SessionSink {
@@ -125,7 +127,7 @@ final class LeasePoll {
   private func answerLater() {
     guard !isAnswering else { return }
     isAnswering = true
-    node.turn.atEnd { [self] in answer() }
+    node.turn.atEnd { [self] in check.inTurn(answer) }
   }
 
   private func answer() {

@@ -23,6 +23,7 @@ final class WorkStream {
   /// The number of state-changing messages that have no result yet. Limiting it bounds how much of
   /// the leader's batches one worker can fill.
   private var unanswered = 0
+  private var lastCredit: (count: Int, grant: UInt64) = (0, 0)
 
   static let unansweredLimit = 4_096
   static let creditLimit: UInt32 = 65_536
@@ -119,9 +120,8 @@ final class WorkStream {
     switch message {
     case .hello: break
     case .credit(let credit):
-      node.credit(
-        session: session, Int(min(credit.count, WorkStream.creditLimit)),
-        lastGrant: request.lastGrant)
+      lastCredit = (Int(min(credit.count, WorkStream.creditLimit)), request.lastGrant)
+      node.credit(session: session, lastCredit.count, lastGrant: lastCredit.grant)
     case .beat(let beat):
       node.renewToken(of: call)
       node.note(problem: beat.problem, of: session)
@@ -291,9 +291,14 @@ final class WorkStream {
     let welcome = node.welcome(to: id, hello)
     let held = Set(welcome.stillHeld.map(\.token))
     let cancels = node.cancelMessages(for: id, held: hello.held).filter { held.contains($0.token) }
+    let checked = LeaseCheck().guarding(sink, of: id, call, context) { [self] failure in
+      if let failure { return finish(Failure(.unavailable, failure.reason, failure.message)) }
+      // The worker does not know of the lease, so it would not replace the credit that the lease used.
+      if !isOver { node.credit(session: id, lastCredit.count, lastGrant: lastCredit.grant) }
+    }
     node.attach(
       session: id, lastGrant: hello.lastGrant, held: hello.held.map { RecordID($0.token) },
-      sink: sink)
+      sink: checked)
     send(.welcome(welcome))
     for cancel in cancels { send(.cancel(cancel)) }
   }

@@ -1,4 +1,5 @@
 import Functions
+import JSONSchema
 import Messages
 import Sandbox
 import Units

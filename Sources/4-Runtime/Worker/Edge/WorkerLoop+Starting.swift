@@ -1,4 +1,5 @@
 import Functions
+import JSONSchema
 import Logging
 import Masking
 import Messages

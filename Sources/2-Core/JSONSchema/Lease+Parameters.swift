@@ -1,10 +1,9 @@
-import JSONSchema
-import Messages
-import Units
+public import Messages
+public import Units
 
 /// The reason why an attempt cannot start with its parameters. Another attempt would fail the same way.
-struct InvalidParameters: Error, CustomStringConvertible {
-  let description: String
+public struct InvalidParameters: Error, CustomStringConvertible {
+  public let description: String
 
   fileprivate init(_ detail: String, noun: String = "parameters") {
     description = "invalid \(noun): \(detail)"
@@ -14,7 +13,8 @@ struct InvalidParameters: Error, CustomStringConvertible {
 extension Lease {
   /// Validates the values of the job's parameters, and returns their variables and the payload with the
   /// defaults. A deploy may have added defaults since the execution was created.
-  func resolveParameters() throws(InvalidParameters) -> (variables: [Label], payload: Bytes) {
+  public func resolveParameters() throws(InvalidParameters) -> (variables: [Label], payload: Bytes)
+  {
     guard let launch, let own = JobParameters(schema: launch.parameterSchema) else {
       try validateItem()
       try validateValuesOfFlows()

@@ -1,0 +1,71 @@
+internal import DequeModule
+internal import JSONSchema
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Validates the values that flows pass to a worker without a schema validator, such as a library's.
+/// Later messages wait for the result, because `last_grant` relies on the order of leases.
+final class LeaseCheck {
+  private var isChecking = false
+  private var waiting: Deque<() -> Void> = []
+
+  func inTurn(_ action: @escaping () -> Void) {
+    if isChecking { waiting.append(action) } else { action() }
+  }
+
+  /// Returns a sink that fails the attempts with invalid values, and passes the others to `sink`.
+  /// - Parameter withheld: called instead of a delivery. After a failure, the worker must attach again.
+  func guarding(
+    _ sink: SessionSink, of session: RecordID, _ call: NodeCall, _ context: ServiceContext,
+    withheld: @escaping (Failure?) -> Void
+  ) -> SessionSink {
+    let features = context.node.capabilities(of: session)?.features ?? []
+    if features.contains(WorkerFeature.parameters.rawValue) { return sink }
+    func resume(after action: () -> Void) {
+      action()
+      isChecking = false
+      while !isChecking, let next = waiting.popFirst() { next() }
+    }
+    func abandon(_ failure: Failure) {
+      (isChecking, waiting) = (false, [])
+      withheld(failure)
+    }
+    func check(_ bytes: Bytes, _ grant: UInt64) {
+      if isChecking { return waiting.append { check(bytes, grant) } }
+      // Field 37 is `launch`, whose fields 20 and 21 hold the schemas.
+      guard let launch = WireView(bytes).last(37)?.content,
+        WireView(bytes, launch).contains(where: { $0.number == 20 || $0.number == 21 })
+      else { return sink.lease(bytes, grant) }
+      isChecking = true
+      context.checkOffLoop(bytes: bytes.count, refused: abandon) { (fail: Fail?) in
+        guard let fail else { return resume { sink.lease(bytes, grant) } }
+        let header = context.header(.fail, of: call, session: session)
+        let command = Command(header, body: FailExecutionRequest(fail: fail).encoded())
+        context.node.submit(command, for: nil) {
+          if case .failure(let failure) = $0.result { return abandon(failure) }
+          resume { withheld(nil) }
+        }
+      } work: {
+        (try? Lease(decoding: bytes))?.reportOfInvalidValues
+      }
+    }
+    var guarded = sink
+    guarded.lease = check
+    guarded.cancel = { id, token, why, grace in self.inTurn { sink.cancel(id, token, why, grace) } }
+    guarded.leaseEnded = { id, token in self.inTurn { sink.leaseEnded(id, token) } }
+    return guarded
+  }
+}
+
+extension Lease {
+  fileprivate var reportOfInvalidValues: Fail? {
+    do { _ = try resolveParameters() } catch {
+      var fail = Fail(execution: execution, token: token, error: error.description.withoutNUL)
+      (fail.reason, fail.next) = ("INVALID_PARAMETERS", .final(true))
+      return fail
+    }
+    return nil
+  }
+}
