@@ -61,6 +61,40 @@ import Units
     #expect(listed.flatMap(\.executions).map { $0.due?.dueTime } == [due, due, due])
   }
 
+  @Test(arguments: [false, true], ["", "default", "own"])
+  func requeueFollowsItsJobUnlessAnotherQueueWasChosen(byFilter: Bool, queue: String) throws {
+    var node = SingleNode()
+    _ = node.job("a")
+    var id = try node.newExecution("a") { $0.queue = queue }
+    for moved in ["second", "third"] {
+      node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
+      node.revise("a", "queue") { $0.queue = moved }
+      if byFilter {
+        _ = try node.runToEnd(OperationSpec(.requeue, where: "state = CANCELLED"))
+      } else {
+        _ = node.repeatFlow(id)
+      }
+      id = try #require(RecordID(text: node.storedExecution(id.text).requeuedAs))
+      #expect(node.storedExecution(id.text).queue == (queue == "own" ? queue : moved))
+      try node.expectSameAfterRestart()
+    }
+  }
+
+  @Test(arguments: [["default"], ["default", "own"]])
+  func requeueNeedsTheRightToUseItsQueue(queues: [String]) throws {
+    var node = SingleNode()
+    _ = node.job("a")
+    let id = try node.newExecution("a") { $0.queue = "own" }
+    node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
+    node.send(.enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+    node.grant("bob", .operator, Binding(queues: queues))
+    let operation = try node.runToEnd(OperationSpec(.requeue, where: "state = CANCELLED"), by: "bob")
+    #expect((operation.done == 1) == queues.contains("own"))
+    let body = RequeueCommand(sources: [try KeepingTests.source(node, id)]).encoded()
+    let outcome = node.apply([Command(CommandHeader(.requeue, principal: "bob"), body: body)])[0]
+    #expect(outcome.isSuccess == queues.contains("own"))
+  }
+
   @Test(arguments: [false, true])
   func runOfAListener(byFilter: Bool) throws {
     var node = SingleNode()

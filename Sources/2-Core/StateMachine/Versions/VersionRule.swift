@@ -345,6 +345,8 @@ public struct VersionRule: Sendable {
   public static let wholeRuns = VersionRule(since: .v11)
   /// A requeue plans and fixes its flow at once, and respects its schedule's overlap policy.
   public static let plannedRequeues = VersionRule(since: .v11)
+  /// An execution records that its request or schedule chose its queue, and a requeue keeps that queue.
+  public static let requeueKeepsQueue = VersionRule(since: .v11)
   /// A change to a job's keys warns about the live executions, which keep their old keys.
   public static let keyChangesWarn = VersionRule(since: .v11)
 }

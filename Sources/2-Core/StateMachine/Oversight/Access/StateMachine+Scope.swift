@@ -78,6 +78,7 @@ extension StateMachine {
     case .requeue:
       let sources = try command.decode(RequeueCommand.init).sources
       items = sources.map { item(execution: $0.execution.text, of: $0.job) }
+      items += sources.flatMap { running($0.job.text, in: $0.queue).dropFirst() }
     case .discardExecutions:
       let ids = try read(DiscardExecutionsRequest.self).selection?.ids ?? []
       items = ids.prefix(RequeueCommand.maximum).map { text in

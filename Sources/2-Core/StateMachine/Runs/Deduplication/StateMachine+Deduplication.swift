@@ -191,6 +191,8 @@ extension StateMachine {
       jobs[job: live.job].name, jobs[version: live.version].number
     )
     (record.queue, record.priority) = (queues[live.queue].name, live.priority)
+    record.hasOwnQueue =
+      version.follows(.requeueKeepsQueue) && live.queue != jobs[version: live.version].queue
     (record.created, record.due, record.notBefore) = (live.created, live.due, live.notBefore)
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
     (record.placement, record.options) = (live.placement?.requested, live.options)

@@ -9,6 +9,7 @@ struct NewExecutionPrefixes: Sendable {
     var version: UInt64
     /// The queue's slot. It stays valid, because queues are never removed.
     var queue: Int32
+    var hasOwnQueue: Bool
     var priority: UInt8
     var origin: ExecutionOrigin
     var created: Instant
@@ -37,7 +38,7 @@ struct NewExecutionPrefixes: Sendable {
     var creation = NewExecutionRecord()
     creation.jobName = jobName
     creation.version = key.version
-    creation.queue = queue
+    (creation.queue, creation.hasOwnQueue) = (queue, key.hasOwnQueue)
     creation.priority = key.priority
     creation.origin = key.origin
     creation.created = key.created

@@ -21,6 +21,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var jobName = ""
   public var version: UInt64 = 0
   public var queue = ""
+  /// Whether the request or the schedule chose another queue than the job's.
+  var hasOwnQueue = false
   public var priority: UInt8 = 5
   public var origin = ExecutionOrigin.enqueue
   public var created = Instant.epoch
@@ -67,7 +69,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     record.number(version)
     record.text(queue)
     record.byte(priority)
-    record.byte(origin.rawValue)
+    record.byte(origin.rawValue | (hasOwnQueue ? 128 : 0))
     record.time(created)
     record.signed((due - created).microseconds)
     record.signed((notBefore - due).microseconds)
@@ -83,7 +85,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
     version = record.number()
     queue = record.text()
     priority = record.byte()
-    origin = ExecutionOrigin(rawValue: record.byte()) ?? .enqueue
+    let marked = record.byte()
+    (origin, hasOwnQueue) = (ExecutionOrigin(rawValue: marked & 127) ?? .enqueue, marked & 128 != 0)
     created = record.time()
     due = created + record.duration()
     notBefore = due + record.duration()

@@ -21,6 +21,8 @@ public struct RequeueSource: Hashable, Sendable {
   public var restartsFlow = false
   /// Empty before machine version 10.
   var dedupKey = ""
+  /// Empty if the execution was in its job's queue. The new execution then follows the job.
+  var queue = ""
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,
@@ -44,6 +46,7 @@ public struct RequeueSource: Hashable, Sendable {
       labels: creation.labels)
     if version.follows(.requeueKeepsCause) { cause = creation.firstCause }
     if version.follows(.requeueKeepsKey) { dedupKey = creation.dedupKey }
+    if creation.hasOwnQueue { queue = creation.queue }
     placement = creation.placement
     options = creation.options
   }
@@ -68,10 +71,10 @@ public struct RequeueSource: Hashable, Sendable {
     record.labels(labels)
     guard format == .withCauses else { return }
     let hasOptions = !options.isEmpty || !archive.isEmpty || restartsFlow && !dedupKey.isEmpty
-    let keyMark: UInt8 = dedupKey.isEmpty ? 0 : 8
+    let texts: UInt8 = (dedupKey.isEmpty ? 0 : 8) | (queue.isEmpty ? 0 : 16)
     record.byte(
-      (cause == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (hasOptions ? 4 : 0) | keyMark)
-    if keyMark != 0 { record.text(dedupKey) }
+      (cause == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (hasOptions ? 4 : 0) | texts)
+    for text in [dedupKey, queue] where !text.isEmpty { record.text(text) }
     cause?.write(to: &record)
     placement?.write(to: &record)
     guard hasOptions else { return }
@@ -90,6 +93,7 @@ public struct RequeueSource: Hashable, Sendable {
     labels = record.labels()
     let mask = format == .withCauses ? record.byte() : 0
     if mask & 8 != 0 { dedupKey = record.text() }
+    if mask & 16 != 0 { queue = record.text() }
     if mask & 1 != 0 { cause = ExecutionCause(from: &record) }
     if mask & 2 != 0 { placement = .read(from: &record) }
     guard mask & 4 != 0 else { return }

@@ -166,6 +166,8 @@ extension StateMachine {
     }
     let key = NewExecutionPrefixes.Key(
       job: job, version: jobs[version: live.version].number, queue: live.queue,
+      hasOwnQueue: new.queue != nil && version.follows(.requeueKeepsQueue)
+        && live.queue != jobs[version: jobs[job: live.job].current].queue,
       priority: live.priority, origin: new.origin, created: live.created,
       due: new.schedule == .none ? live.due : new.due ?? live.due, waitsSince: live.due,
       notBefore: live.notBefore, role: live.role, principal: new.principal,

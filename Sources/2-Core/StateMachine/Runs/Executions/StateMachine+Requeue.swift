@@ -32,10 +32,11 @@ extension StateMachine {
       guard (1...9).contains(source.priority) else {
         throw .outOfRange("priority", value: Int64(source.priority), minimum: 1, maximum: 9)
       }
-      if let refusal = checkCapacity(job, count: command.sources.count) {
+      var new = NewExecution(job: job)
+      if !source.queue.isEmpty { new.queue = queues.slot(named: source.queue) }
+      if let refusal = checkCapacity(job, queue: new.queue, count: command.sources.count) {
         throw refusal
       }
-      var new = NewExecution(job: job)
       new.payload = source.payload
       new.options = source.options
       new.options.runKey = nil

@@ -102,14 +102,14 @@ extension StateMachine {
       }
   }
 
-  /// Returns whether the principal may run all jobs of a requeued flow. Operations need this check
-  /// because their step commands have no principal.
+  /// Returns whether the principal may use a requeue's queue and run all jobs of its flow. Operations
+  /// need this check because their step commands have no principal.
   func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
     guard access.isOn, version.follows(.flows) else { return true }
     let rights = access.rights(of: principal)
-    return flowItems(of: [source.job.text], [archivedFlow(of: source)]).allSatisfy {
-      rights.has(.operator, over: $0.target)
-    }
+    var items = flowItems(of: [source.job.text], [archivedFlow(of: source)])
+    items += running(source.job.text, in: source.queue).dropFirst()
+    return items.allSatisfy { rights.has(.operator, over: $0.target) }
   }
 
   func archivedFlow(of source: RequeueSource) -> FlowOptions {
