@@ -89,7 +89,11 @@ public struct OperationSpec: Hashable, Sendable {
     var selection = ExecutionFilter(
       try Filter(parsing: filter, fields: ExecutionField.all), visibility)
     switch kind {
-    case .cancel: selection.keepStates { !$0.isTerminal }
+    case .cancel:
+      selection.keepStates { !$0.isTerminal }
+      // A flow in progress is BLOCKED, but is not among the waiting work that this filter means.
+      selection.sparesBegunFlows =
+        Set(selection.states).subtracting([.delayed]) == [.pending, .blocked] && !selection.namesParts
     case .purge, .reprioritize:
       selection.queue = subject
       selection.sparesBegunFlows = kind == .purge
