@@ -106,7 +106,9 @@ extension StateMachine {
     }
     if ended.hasIgnoredFailures { ended.labelHashes.append(ExecutionIndex.ignoredFailures) }
     searchIndex.insert(before.id, ended, &output)
-    outcomes.add(ended.state, at: time, job: .none, &output)
+    if !before.options.isOwnPart || !version.follows(.clusterCountsWholeRuns) {
+      outcomes.add(ended.state, at: time, job: .none, &output)
+    }
     if !before.options.isOwnPart {
       jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
       // The check sets the timer for reporting a job that keeps skipping its work.
