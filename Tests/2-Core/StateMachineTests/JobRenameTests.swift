@@ -54,6 +54,19 @@ extension SingleNode {
     try node.expectSameAfterRestart()
   }
 
+  @Test mutating func oldNameLeadsToTheNewestOneForThoseWhoSeeTheJob() {
+    node.rename()
+    node.rename("b", to: "c")
+    node.turnAccessOn()
+    node.grant("bob", .viewer, Binding(names: ["a"]))
+    for (principal, expected) in [("ann", "c"), ("bob", nil)] {
+      let outcome = node.query(.getJob, GetJobRequest(job: "a"), by: principal)
+      var shown: String?
+      if case .failure(let failure) = outcome { shown = failure.metadata.last?.value }
+      #expect(outcome.reason == .notFound && shown == expected)
+    }
+  }
+
   @Test mutating func runningAndWaitingExecutionsContinue() throws {
     let running = try node.newExecution("a")
     let grants = node.dispatch(node.machine.allSessions.map(\.id))

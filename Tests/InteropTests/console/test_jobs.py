@@ -105,6 +105,10 @@ class Jobs(ConsoleTest):
         self.fill({"New name": "new-name"})
         self.assertEqual(self.press_twice("Rename"), self.site.url + "/jobs/new-name")
         self.sees(run[-7:])
+        self.tolerate(404)
+        self.open("/jobs/old-name")
+        self.press("Open new-name")
+        self.sees(run[-7:])
 
     def test_run_with_json(self):
         self.open("/jobs/create-vm")

@@ -26,8 +26,9 @@ struct Page: Sendable {
       case .unavailable, .deadlineExceeded: "No response"
       default: "Request failed"
       }
-    self.init(
-      title, refresh: 0, [.heading(.text(title)), .callout(.failed, .failure(failure)), more])
+    let moved = failure.entry("renamed_to").map { HTML.link("Open \($0)", .job($0)) }
+    let callout = HTML.callout(.failed, .failure(failure), actions: moved ?? "")
+    self.init(title, refresh: 0, [.heading(.text(title)), callout, more])
     self.status = status
   }
 }

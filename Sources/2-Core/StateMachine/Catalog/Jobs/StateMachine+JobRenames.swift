@@ -90,6 +90,18 @@ extension StateMachine {
     }
   }
 
+  /// Fails with the new name of a job that had this name, unless a visible job has it now.
+  func checkNotRenamed(_ name: String, _ visibility: Visibility) throws(Failure) {
+    let former = visibility.renamed.jobs(formerlyNamed: name).last { visibility.shows(job: $0) }
+    guard let former, let new = visibility.renamed.latest[former]?.new, new != name,
+      jobs.slot(nameOrID: name) == nil || !shows(job: name, to: visibility)
+    else { return }
+    var failure = Failure.notFound("job", name)
+    failure.message = "job '\(name)' not found: it was renamed to '\(new)'"
+    failure.metadata.append(Failure.Entry("renamed_to", new))
+    throw failure
+  }
+
   private func flowJobs(running name: String) -> [Int32] {
     jobs.order.filter {
       jobs[job: $0].isEditable

@@ -24,6 +24,7 @@ extension StateMachine {
     switch query.kind {
     case .getJob:
       let request = try GetJobRequest(decoding: query.body)
+      try checkNotRenamed(request.job, visibility.includingRunnableJobs ?? visibility)
       guard shows(job: request.job, to: visibility) else {
         return .refused(.notFound(.job, name: request.job))
       }
