@@ -218,7 +218,7 @@ describe console slow console "each page in Chromium, and the actions on jobs, e
 step_console() {
   local cases=(test_jobs test_access test_cluster test_proxy test_events test_notices)
   cases+=(test_runner test_single_sign_on test_parameter_forms test_manual test_first_hour)
-  cases+=(test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
+  cases+=(test_repair test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
   # These come last, because their estate keeps running jobs until the suite ends.
   cases+=(test_overview test_budget)
   [ "$full" = no ] || cases=()

@@ -86,9 +86,11 @@ import Units
     _ = node.job("a")
     let id = try node.newExecution("a") { $0.queue = "own" }
     node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
-    node.send(.enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
+    node.send(
+      .enableAccess, EnableAccessRequest(principal: "ann", secretHash: SingleNode.hash("ann")))
     node.grant("bob", .operator, Binding(queues: queues))
-    let operation = try node.runToEnd(OperationSpec(.requeue, where: "state = CANCELLED"), by: "bob")
+    let operation = try node.runToEnd(
+      OperationSpec(.requeue, where: "state = CANCELLED"), by: "bob")
     #expect((operation.done == 1) == queues.contains("own"))
     let body = RequeueCommand(sources: [try KeepingTests.source(node, id)]).encoded()
     let outcome = node.apply([Command(CommandHeader(.requeue, principal: "bob"), body: body)])[0]

@@ -124,17 +124,16 @@ struct FailingJobsTable {
   private func failed(_ job: JobSummary) async throws -> [HTML] {
     let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
     let last = try await visit.executionIfStored(job.lastFailure?.execution)
-    var dead = last?.deadLetter == true ? last : nil
-    if dead == nil, job.deadLetters > 0 {
+    // An execution's own `deadLetter` stays true after it is run again or dismissed.
+    var dead: Execution?
+    if job.deadLetters > 0 {
       dead = try await visit.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
     let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
     var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
     if job.deadLetters > 0 {
       let latest = dead.map { rights.button("Run again…", Link.execution($0.id) / "requeue") }
-      actions =
-        (latest ?? "")
-        + rights.button("Dismiss…", dismiss)
+      actions = (latest ?? "") + rights.button("Dismiss…", dismiss)
     }
     let shown = failing == nil ? dead : last
     if let shown, shown.failedPart != nil, shown.parent.isEmpty, shown.requeuedAs.isEmpty {
@@ -152,7 +151,7 @@ struct FailingJobsTable {
       message == nil ? shown?.why : message?.details(of: shown),
       message == nil && job.failuresInARow > 1
         ? "\(job.failuresInARow.grouped) failures in a row" : nil,
-      failing != nil && job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink
+      failing != nil && job.deadLetters == 1 && shown?.id == dead?.id ? nil : job.deadLetterLink
     )
     return [
       failing?.badge ?? resolved,

@@ -111,9 +111,7 @@ struct SearchPage {
       endingIn: text, upTo: UInt64(visit.input["page"]) ?? UInt64(applied) ?? 0)
     var hits: [Hit] = []
     for id in guesses.ids {
-      if let one: Execution = try await visit.readIfServed(
-        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
-      ) {
+      if let one = try await visit.executionIfStored(id) {
         hits.append(
           Hit(
             name: "\(one.job) \(id)", link: .execution(id), about: DisplayName.error(one.error),

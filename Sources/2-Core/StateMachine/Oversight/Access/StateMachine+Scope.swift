@@ -77,8 +77,8 @@ extension StateMachine {
       items = ended.map { item(execution: $0.execution.text, of: $0.job) }
     case .requeue:
       let sources = try command.decode(RequeueCommand.init).sources
-      items = sources.map { item(execution: $0.execution.text, of: $0.job) }
-      items += sources.flatMap { running($0.job.text, in: $0.queue).dropFirst() }
+      let queues = sources.flatMap { running($0.job.text, in: $0.queue).dropFirst() }
+      items = sources.map { item(execution: $0.execution.text, of: $0.job) } + queues
     case .discardExecutions:
       let ids = try read(DiscardExecutionsRequest.self).selection?.ids ?? []
       items = ids.prefix(RequeueCommand.maximum).map { text in

@@ -93,7 +93,8 @@ public struct OperationSpec: Hashable, Sendable {
       selection.keepStates { !$0.isTerminal }
       // A flow in progress is BLOCKED, but is not among the waiting work that this filter means.
       selection.sparesBegunFlows =
-        Set(selection.states).subtracting([.delayed]) == [.pending, .blocked] && !selection.namesParts
+        Set(selection.states).subtracting([.delayed]) == [.pending, .blocked]
+        && !selection.namesParts
     case .purge, .reprioritize:
       selection.queue = subject
       selection.sparesBegunFlows = kind == .purge

@@ -78,4 +78,10 @@ enum AbandonForm {
 extension Execution {
   /// The worker's name, linked to the worker's host.
   var runner: HTML { .link(worker, workerHost.isEmpty ? .workers : .host(workerHost)) }
+
+  var hostAndWorker: HTML {
+    guard !workerHost.isEmpty else { return "worker \(runner)" }
+    return
+      "\(HTML.link(workerHost, .host(workerHost)))\(if: worker != workerHost, " (worker \(worker))")"
+  }
 }

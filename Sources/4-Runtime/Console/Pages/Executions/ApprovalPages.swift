@@ -109,7 +109,7 @@ enum ApprovalPages {
     let hosts = HTML.code(execution.placement?.required ?? "")
     form.about = .line(
       .execution(execution.id), "\(execution.source)",
-      "scheduled for \(HTML.time(execution.dueTime))",
+      "scheduled for \(HTML.time(execution.due?.dueTime ?? execution.dueTime))",
       hosts.isEmpty ? nil : "hosts: \(hosts)", execution.approval?.verdict)
     // Only the reason for waiting has the email address of an issuer's user.
     if let waiting = execution.waiting, waiting.reason == .approval,

@@ -80,12 +80,12 @@ enum BulkAction: String, CaseIterable, Sendable {
     }
     var found: [Execution] = []
     for id in ids {
-      let one: Execution? = try await visit.readIfServed(
-        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
-      )
-      if let one { found.append(one) }
+      if let one = try await visit.executionIfStored(id) { found.append(one) }
     }
-    var form = form([], visit, back: .executions)
+    let missing = ids.count - found.count
+    // A run stands for its parts. Naming them too would kill a cleanup step, or fail the rerun.
+    found.removeAll { self != .discard && (ids.contains($0.parent) || ids.contains($0.run)) }
+    var form = form(self == .requeue ? [SeenReruns.field(found)] : [], visit, back: .executions)
     let chosen = found.filter { !leavesOut($0.state, form.values) }
     // The node skips executions that it cannot cancel or dismiss, and a resubmitted form must send
     // the same IDs.
@@ -100,19 +100,21 @@ enum BulkAction: String, CaseIterable, Sendable {
         total.warnings.append(
           "\(again.of("execution")) already had a rerun and will run once more.")
       }
-      if found.count < ids.count {
-        total.warnings.append(
-          "\((ids.count - found.count).of("selected execution")) could not be found.")
+      if missing > 0 {
+        total.warnings.append("\(missing.of("selected execution")) could not be found.")
       }
       let parts = (BulkAction.cancel.states + BulkAction.requeue.states).map { state in
         part(Operation(total: UInt64(found.count { $0.state == state })), state, values)
       }
       var table = Table("ticked", ["State", "Job", "Execution"])
-      for one in chosen { table.add(one.id, [one.badge, .text(one.job), .execution(one.id)]) }
+      for one in chosen {
+        table.add(one.id, [one.badge, .text(one.job), .line(.execution(one.id), one.indexInFlow)])
+      }
       let plans: HTML = hasFlows ? try await visit.requeuePreview(request(selection, values)) : ""
       return summary(total, parts) + (table.isEmpty ? "" : table.html) + plans
     }
     return form.submits(title) { values in
+      if SeenReruns.areOutdated(values) { return .done(SeenReruns.notice, at: .executions) }
       guard !selection.ids.isEmpty else {
         throw Failure.field(
           self == .requeue ? "completed" : "id", .fieldInvalid,
@@ -135,9 +137,7 @@ enum BulkAction: String, CaseIterable, Sendable {
         hint: "They will repeat their work and publish their events again."),
       ExecutionDefinition.keepField,
     ]
-    var form = Form(
-      title,
-      fields + (self == .requeue ? options : []), visit, back: back)
+    var form = Form(title, fields + (self == .requeue ? options : []), visit, back: back)
     form.destroys = self == .cancel
     form.about =
       switch self {

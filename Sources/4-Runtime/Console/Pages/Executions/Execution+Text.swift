@@ -126,9 +126,7 @@ extension RequestContext {
           known?.reason == .behind
           ? Waiting(reason: .behind, detail: "other executions are ahead of this one") : known
       } else if reasons.count < 8 {
-        let one: Execution? = try await readIfServed(
-          Methods.ExecutionService.getExecution,
-          GetExecutionRequest(execution: executions[index].id, omitPayload: true))
+        let one = try await executionIfStored(executions[index].id)
         executions[index].waiting = one?.waiting
         reasons.updateValue(one?.waiting, forKey: key)
       }

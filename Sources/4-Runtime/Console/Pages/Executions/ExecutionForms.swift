@@ -10,7 +10,7 @@ enum ExecutionForms {
     let input = PayloadInput(
       schema: try await visit.payloadSchema(ofJob: execution.job), stored: execution.payload,
       passwords: passwords, visit)
-    var fields = input.fields + [ExecutionDefinition.keepField]
+    var fields = input.fields + [ExecutionDefinition.keepField, SeenReruns.field([execution])]
     let members = try await visit.members(
       of: execution.id, maxPages: execution.children > 0 ? 1 : 0)
     if members.contains(where: { !$0.step.isEmpty || !$0.host.isEmpty && $0.moreChildren }) {
@@ -25,7 +25,7 @@ enum ExecutionForms {
     form.about = """
       Creates a new execution with a full set of retries. Execution \
       \(HTML.execution(execution.id)) is not \
-      changed.\(if: !earlier.isEmpty, " It was already run again as \(earlier).")\(if: input.fields.isEmpty, " The payload cannot be edited here, because it is too large or binary.")
+      changed.\(if: !earlier.isEmpty, " <b>It was already run again as \(earlier), whose work would be repeated.</b>")\(if: input.fields.isEmpty, " The payload cannot be edited here, because it is too large or binary.")
       """
     form.about = .line(form.about, input.link)
     let edited = input.shown(form.values)
@@ -53,6 +53,9 @@ enum ExecutionForms {
       }
     }
     return form.submits("Run again") { values in
+      if SeenReruns.areOutdated(values) {
+        return .done(SeenReruns.notice, at: .execution(execution.requeuedAs))
+      }
       let answer = try await visit.requeueAsListed(
         makeRequest(values), hasFlows: execution.mayHaveParts)
       return .done(
@@ -83,10 +86,15 @@ enum ExecutionForms {
         """
     }
     if execution.childrenOpen > 0 {
-      form.about += " Its steps, host runs and child executions are also cancelled."
-      try await form.plan(
-        [.running("will be stopped"), .waiting("will be cancelled, except for cleanup steps")],
-        by: "parent", visit)
+      form.about +=
+        " Its steps, host runs and child executions are also cancelled, except for cleanup steps."
+      let open = try await visit.members(of: execution.id, maxPages: FlowSections.maxPages)
+        .filter { !$0.id.isEmpty && $0.execution?.state.hasEnded == false }
+      let rows = open.prefix(5).map {
+        "<p>\(HTML.line($0.linkedTitle, $0.badge, $0.why))</p>" as HTML
+      }
+      form.preview =
+        open.isEmpty ? nil : "<p><b>\(open.count.of("part")) in progress</b></p>\(rows)"
     }
     form.destroys = true
     form.command = CLICommand("execution cancel", execution.id).option("grace", form["grace"])

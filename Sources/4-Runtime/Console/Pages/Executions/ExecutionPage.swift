@@ -81,13 +81,15 @@ enum ExecutionPage {
   }
 
   private static func story(_ execution: Execution) -> HTML {
-    var due: HTML = "Scheduled for \(HTML.exactTime(execution.dueTime))"
-    if let start = execution.attempts.first?.startTime, let time = execution.dueTime {
+    // A rerun or a backfill becomes eligible long after the scheduled time that its process sees.
+    let time = execution.due?.dueTime ?? execution.dueTime
+    var due: HTML = "Scheduled for \(HTML.exactTime(time))"
+    if let start = execution.attempts.first?.startTime, let time {
       due += ", started \(HTML.duration(start - time)) later"
     }
     let missed = execution.due?.standsFor ?? 0
     return .line(
-      due, execution.worker.isEmpty ? nil : "on \(execution.runner)",
+      due, execution.worker.isEmpty ? nil : "on \(execution.hostAndWorker)",
       execution.runHostText.map { .text($0) },
       execution.parent.isEmpty ? "\(execution.source)" : execution.indexInFlow,
       execution.approval?.verdict,
@@ -121,7 +123,7 @@ enum ExecutionPage {
   private static func report(_ attempt: Attempt?) -> HTML {
     func size(_ bytes: UInt64) -> HTML? { bytes == 0 ? nil : .text(ByteCount(bytes).description) }
     guard let attempt else { return "" }
-    let facts: [(String, HTML?)] = [
+    return .facts([
       ("Host", attempt.host.isEmpty ? nil : .link(attempt.host, .host(attempt.host))),
       ("Reason", .excerpt(DisplayName.reason(attempt.reason))),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
@@ -131,8 +133,7 @@ enum ExecutionPage {
       ("Peak memory", size(attempt.peakMemoryBytes)), ("Log size", size(attempt.logBytes)),
       ("Log output omitted", size(attempt.logDroppedBytes)),
       ("Limits not enforced", HTML(attempt.unenforced.map { .text($0) }, separator: "; ")),
-    ]
-    return .facts(facts)
+    ])
   }
 
   private static func details(_ execution: Execution, _ visit: RequestContext) -> HTML {

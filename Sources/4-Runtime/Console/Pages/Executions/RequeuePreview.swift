@@ -55,3 +55,14 @@ extension RequestContext {
     return answer.items.filter { $0.plan != nil }
   }
 }
+
+/// Keeps two people who repair the same failure from running its work twice.
+enum SeenReruns {
+  static let notice = "Nothing more was started, because a rerun was created after you opened the form."
+
+  static func field(_ executions: [Execution]) -> Field {
+    .hidden("_reruns", FormValues.fingerprint(executions.map(\.requeuedAs).joined()))
+  }
+
+  static func areOutdated(_ values: FormValues) -> Bool { values.changed.contains("_reruns") }
+}

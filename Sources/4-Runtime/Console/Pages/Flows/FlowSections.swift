@@ -7,7 +7,7 @@ struct FlowSections {
   private static let maxDrawnChildren = 12
   private static let maxInnerFlows = 4
   /// Enough pages for the largest allowed `flow_width`.
-  private static let maxPages = 11
+  static let maxPages = 11
 
   private let execution: Execution
   private let visit: RequestContext

@@ -25,6 +25,9 @@ enum JobForms {
     @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
       let on = HostSelector.text([values.text("placement.required")])
       let hosts = try target.read(values, into: job).target
+      if values.changed.contains("target"), values.text("target").isEmpty {
+        throw .field("target", .fieldInvalid, "enter one, all or a number")
+      }
       return EnqueueRequest(
         job: job.name,
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,

@@ -35,7 +35,10 @@ extension RequestContext {
       // A waiting execution has no host yet.
       let scope = state == FilterText.waiting && filter.hasPrefix("host =") ? "" : filter
       let list = try await executions(state, scope, maximum: 100, oldestFirst: true)
-      let rows = list.executions.map { HTML.line(.job($0.job), .execution($0.id), $0.badge) }
+      let rows = list.executions.map {
+        HTML.line(
+          .job($0.job), .execution($0.id), $0.isRunningFlow ? "its remaining parts" : $0.badge)
+      }
       add(rows, list.nextPageToken, noun, effect)
     }
     for kind in kinds where may(.viewer) {

@@ -75,8 +75,7 @@ enum OneOffForm {
   /// Returns the earlier execution, and a job with its command and its target.
   private static func startingValues(_ visit: RequestContext) async throws -> (Job, Execution) {
     guard !visit.input["like"].isEmpty else { return (Job(), Execution()) }
-    let earlier: Execution = try await visit.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: visit.input["like"]))
+    let earlier = try await visit.execution(visit.input["like"], withPayload: true)
     var job = Job(command: earlier.command)
     job.target = earlier.target
     return (job, earlier)

@@ -1,0 +1,110 @@
+"""Repairing a failure repeats no finished work, and stops no other work."""
+
+from browser import ConsoleTest
+from nodes import eventually
+
+
+class Repair(ConsoleTest):
+    def create(self, name, **definition):
+        self.site.post("/jobs", name=name, retry={"retries": 0}, **definition)
+
+    def first(self, condition):
+        return eventually(condition, lambda: self.site.executions(condition))[0]["id"]
+
+    def requeue(self, execution):
+        answer = self.site.post("/executions:requeue", selection={"ids": [execution]})
+        return answer["items"][0]["requeuedAs"]
+
+    def tick_all(self, job):
+        self.open(f"/executions?job={job}")
+        for box in self.main.locator("tbody input[type=checkbox]").all():
+            box.check()
+
+    def test_the_overview_offers_the_failure_that_is_still_open(self):
+        self.create("invoice", command="false")
+        older, newer = (self.site.enqueue("invoice", "FAILED") for _ in range(2))
+        self.site.ctl("job", "update", "invoice", "--command", "true")
+        self.site.wait(self.requeue(newer), "COMPLETED")
+        self.open("/")
+        self.press("Run again…", within=self.row("invoice"))
+        self.assertIn(older, self.page.url)
+
+    def test_an_open_form_does_not_repeat_the_rerun_of_a_colleague(self):
+        self.create("pay", command="false")
+        forms = {"{}/requeue": "Run again", "-/requeue/ticked?id.{}=on": "Run executions again"}
+        for path, button in forms.items():
+            failed = self.site.enqueue("pay", "FAILED")
+            self.open("/executions/" + path.format(failed))
+            theirs = self.requeue(failed)
+            self.press(button)
+            self.assertEqual(self.first("job = pay"), theirs)
+            self.is_told("Nothing more was started")
+            self.open("/executions/" + path.format(failed))
+            self.press(button)
+            self.assertNotEqual(self.first("job = pay"), theirs)
+
+    def test_a_rerun_keeps_the_queue_and_the_time_of_its_schedule(self):
+        self.create("dump", command="false")
+        self.site.schedule("dump", "yearly", "0 3 1 3 *", queue="backups")
+        past = {"startTime": "2025-03-01T00:00:00Z", "endTime": "2025-03-02T00:00:00Z"}
+        self.site.post("/schedules/dump/yearly:backfill", range=past)
+        again = self.site.wait(self.requeue(self.first("job = dump AND state = FAILED")), "FAILED")
+        self.assertEqual(again["queue"], "backups")
+        self.open(f"/executions/{again['id']}")
+        self.assertIn("2025-03-01", self.main.locator(".about time").get_attribute("datetime"))
+        self.sees(f"on {again['workerHost']} (worker rack-a1)")
+
+    def test_cancelling_the_waiting_executions_spares_a_running_flow(self):
+        self.create("migrate", steps=[{"name": "work", "command": "sleep 600"}])
+        run = self.site.enqueue("migrate")
+        self.first("job = migrate AND state = RUNNING")
+        later = self.site.enqueue("migrate", delay="3600s")
+        self.open("/executions?state=waiting&job=migrate")
+        self.press("Cancel all…", "Cancel executions")
+        self.site.wait(later, "CANCELLED")
+        found = self.site.get(f"/executions/{run}")
+        self.assertEqual((found["state"], found.get("cancelling", False)), ("BLOCKED", False))
+
+    def test_cancelling_a_run_with_all_its_rows_spares_the_cleanup(self):
+        steps = [
+            {"name": "lock", "command": "true"},
+            {"name": "unlock", "command": "sleep 600", "when": "ALWAYS"},
+        ]
+        self.create("roll", steps=steps, target={"mode": "ALL"})
+        run = self.site.enqueue("roll")
+        self.first("job = roll AND state = COMPLETED")
+        cleanup = self.first("job = roll AND state = RUNNING")
+        self.tick_all("roll")
+        self.press("Cancel…", "Cancel executions")
+        found = self.site.get(f"/executions/{cleanup}")
+        self.assertEqual((found["state"], found.get("cancelling", False)), ("RUNNING", False))
+        self.open(f"/executions/{run}/cancel")
+        self.sees("1 part in progress")
+
+    def test_a_flow_is_counted_once_and_rerun_once(self):
+        def completed():
+            return sum(
+                int(m.get("completed", 0)) for m in self.site.get("/outcomes").get("minutes", [])
+            )
+
+        before = completed()
+        steps = [
+            {"name": "a", "command": "true"},
+            {"name": "b", "command": "false", "needs": ["a"]},
+        ]
+        self.create("etl", steps=steps)
+        run = self.site.enqueue("etl", "FAILED")
+        self.assertEqual(completed(), before)
+        self.tick_all("etl")
+        self.press("Run again…", "Run executions again")
+        self.site.wait(self.site.get(f"/executions/{run}")["requeuedAs"], "FAILED")
+
+    def test_an_emptied_target_does_not_run_on_all_hosts(self):
+        self.tolerate(400)
+        self.create("reboot", command="true", target={"mode": "ALL"})
+        self.open("/jobs/reboot/run")
+        self.unfold("Multiple hosts")
+        self.fill({"How many hosts": ""})
+        self.press("Run")
+        self.assertEqual(self.site.executions("job = reboot"), [])
+        self.is_refused("enter one, all or a number")
