@@ -31,8 +31,7 @@ struct ExecutionAbandon: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
-    let found: Execution = try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
+    let found = try await cluster.execution(id)
     let isPossible = found.state == .running && (force || found.isStranded)
     let request = AbandonExecutionRequest(
       execution: id, reason: reason, attempt: found.attempt, cancel: cancel, force: force)

@@ -129,8 +129,7 @@ struct ExecutionGet: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
-    let found: Execution = try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    let found = try await cluster.execution(id, withPayload: true)
     let changes = await ChangeText.sinceLastSuccess(of: found, on: cluster)
     Printer(format: cluster.output).object(found, name: found.id) {
       let now = TimeText.now()

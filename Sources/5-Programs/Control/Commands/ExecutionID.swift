@@ -114,9 +114,7 @@ enum ExecutionID {
   private static func newestRun(given newest: Execution, on cluster: Cluster) async -> String {
     var run = newest
     while !run.parent.isEmpty,
-      let parent: Execution = try? await cluster.read(
-        Methods.ExecutionService.getExecution,
-        GetExecutionRequest(execution: run.parent, omitPayload: true)), parent.job == newest.job
+      let parent = try? await cluster.execution(run.parent), parent.job == newest.job
     {
       run = parent
     }
@@ -130,9 +128,7 @@ enum ExecutionID {
 
   private static func exists(_ id: String, on cluster: Cluster) async throws -> Bool {
     do {
-      let _: Execution = try await cluster.read(
-        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
-      )
+      _ = try await cluster.execution(id)
       return true
     } catch let problem as Problem where problem.status == .missing { return false }
   }
@@ -168,5 +164,12 @@ enum ExecutionID {
         status: .usage)
     }
     return first
+  }
+}
+
+extension Cluster {
+  func execution(_ id: String, withPayload: Bool = false) async throws -> Execution {
+    let request = GetExecutionRequest(execution: id, omitPayload: !withPayload)
+    return try await read(Methods.ExecutionService.getExecution, request)
   }
 }

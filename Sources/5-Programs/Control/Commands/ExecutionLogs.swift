@@ -41,8 +41,7 @@ struct ExecutionLogs: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
-    let found: Execution = try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
+    let found = try await cluster.execution(id)
     let isFlow = found.children > 0 || found.state == .blocked && found.attempt == 0
     guard isFlow || part == nil else {
       throw Problem(

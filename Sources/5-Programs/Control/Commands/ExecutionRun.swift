@@ -208,8 +208,7 @@ struct ExecutionRun: ClusterCommand {
       if !wait, !made.id.isEmpty, [.json, .yaml].contains(cluster.output) {
         // The execution exists even if it cannot be read, so a failed read must not fail the
         // command.
-        let read: Execution? = try? await cluster.read(
-          Methods.ExecutionService.getExecution, GetExecutionRequest(execution: made.id))
+        let read = try? await cluster.execution(made.id, withPayload: true)
         made = read ?? made
       }
       if answer.disposition != .created { made.disposition = answer.disposition }

@@ -32,7 +32,6 @@ struct LogFollower {
       }
     }
     // The stream carries no payloads, so the result is read once, at the end.
-    return try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    return try await cluster.execution(id, withPayload: true)
   }
 }

@@ -58,7 +58,8 @@ extension RequestContext {
 
 /// Keeps two people who repair the same failure from running its work twice.
 enum SeenReruns {
-  static let notice = "Nothing more was started, because a rerun was created after you opened the form."
+  static let notice =
+    "Nothing more was started, because a rerun was created after you opened the form."
 
   static func field(_ executions: [Execution]) -> Field {
     .hidden("_reruns", FormValues.fingerprint(executions.map(\.requeuedAs).joined()))

@@ -77,9 +77,7 @@ struct ExecutionCancel: ClusterCommand {
         CancelExecutionRequest(execution: id, reason: reason, grace: grace))
     } catch var problem as Problem where problem.code.hasSuffix("EXECUTION_TERMINAL") {
       // The cluster gives the same error for a finished execution and for one that no longer exists.
-      let found: Execution? = try? await cluster.read(
-        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
-      )
+      let found = try? await cluster.execution(id)
       if let name = found?.state.protoName {
         problem.message = "execution \(id) has already finished with state \(name)"
       }
@@ -177,9 +175,7 @@ struct ExecutionRequeue: ClusterCommand {
       if confirmed.isEmpty, answer.repeatsWork {
         Terminal.printError(answer.planLines.joined(separator: "\n"))
       }
-      let made: Execution = try await cluster.read(
-        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
-      )
+      let made = try await cluster.execution(id)
       return try await FlowFollower(cluster: cluster, id: id)
         .wait(mayBeFlow: made.state == .blocked || made.children > 0)
     }

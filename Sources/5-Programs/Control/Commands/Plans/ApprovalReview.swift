@@ -8,8 +8,7 @@ struct ApprovalReview {
   private let details: PlanDetails
 
   init(_ id: String, on cluster: Cluster) async throws {
-    execution = try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    execution = try await cluster.execution(id, withPayload: true)
     plan =
       execution.awaitsApproval
       ? try await cluster.plan(

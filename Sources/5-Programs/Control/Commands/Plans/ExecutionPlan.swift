@@ -18,8 +18,7 @@ struct ExecutionPlan: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
-    let run: Execution = try await cluster.read(
-      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    let run = try await cluster.execution(id, withPayload: true)
     let plan: RunPlan = try await cluster.read(
       Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: id))
     let details = await PlanDetails(of: plan, on: cluster)
