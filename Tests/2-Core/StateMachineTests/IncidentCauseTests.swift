@@ -184,4 +184,56 @@ import Units
     #expect(inbox.wait(.hours(3)).isEmpty)
     #expect(inbox.wait(.hours(2)) == [.failed])
   }
+
+  /// The first job's run has expired, which keeps the incident open after the host's return.
+  @Test(arguments: [false, true]) func secondOutageOfAHostIsAnnounced(isAcknowledged: Bool) throws {
+    var inbox = Inbox()
+    inbox.node.disconnect(inbox.node.join("db1"))
+    _ = inbox.node.job("monthly") {
+      ($0.placement, $0.timeouts) = (Placement(required: "host = db1"), Timeouts(startWithin: .hours(1)))
+      $0.notify = NotifyPolicy(to: [SingleNode.ops])
+    }
+    _ = inbox.node.enqueue("monthly")
+    inbox.wait(.hours(3))
+    if isAcknowledged {
+      inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "hosts/db1"))
+    }
+    let session = inbox.node.join("db1")
+    #expect(inbox.wait(.hours(50)).isEmpty == isAcknowledged)
+    #expect(inbox.node.machine.openIncidents.map(\.id) == ["hosts/db1"])
+    inbox.node.disconnect(session)
+    try inbox.node.continueReloaded()
+    inbox.strand("daily", on: "db1")
+    #expect(inbox.wait(.minutes(16)).count == 1)
+    #expect(inbox.wait(.hours(25)).count == 1)
+  }
+
+  @Test func findingThatReturnsAfterDaysIsNoLongerAcknowledged() {
+    var inbox = Inbox()
+    inbox.node = .notifying(schedule: "0 0 * * *")
+    inbox.node.createChannel(NoticeChannel(name: "all", url: "https://h", allJobs: true))
+    let finding = ClusterFinding(check: "disk", subject: "n1", isSevere: true)
+    _ = inbox.change { $0.raise(finding, &$1) }
+    _ = inbox.examine(after: .hours(25))
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "disk/n1"))
+    _ = inbox.change { $0.endFinding(key: "disk/n1", &$1) }
+    inbox.wait(.hours(75))
+    #expect(inbox.node.machine.openIncident("disk/n1")?.acknowledgement != nil)
+    inbox.received = []
+    _ = inbox.change { $0.raise(finding, &$1) }
+    #expect(inbox.received.flatMap(\.notices).map(\.kind).contains(.cluster))
+    #expect(inbox.node.machine.openIncident("disk/n1")?.acknowledgement == nil)
+  }
+
+  @Test func acknowledgedOutageDoesNotCoverARunThatWaitsAfterIt() {
+    var inbox = Inbox()
+    inbox.strand("b", on: "db1")
+    inbox.wait(.minutes(16))
+    let request = AcknowledgeIncidentRequest(incident: "hosts/db1")
+    inbox.node.send(.acknowledgeIncident, request)
+    _ = inbox.node.session("db1")
+    #expect(inbox.wait(.hours(25)) == [.didNotStart])
+    inbox.node.send(.acknowledgeIncident, request)
+    #expect(inbox.wait(.hours(25)) == [])
+  }
 }

@@ -31,6 +31,10 @@ extension StateMachine {
       })
   }
 
+  func awayTime(ofHost name: String) -> Instant? {
+    awayTime(of: .init(name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name)))
+  }
+
   private func hostEntries() -> [UInt64: HostEntry] {
     var entries = hosts.records.compactMapValues { record in
       record.listing.map { HostEntry(name: $0.name, listing: $0) }

@@ -19,6 +19,8 @@ struct IncidentAlert {
   var isSilenced = false
   /// Whether the next run can escape the silence by failing on another host.
   var canLeaveSilence = false
+  /// When the cause began. Only a finding that was absent for at least a day sets it.
+  var causeStart: Instant?
 }
 
 /// The recipients and reminder settings of a job or a finding.
@@ -156,6 +158,21 @@ extension StateMachine {
     let (key, isShared) = thread(of: alert.incident, job: alert.notice.job, for: recipient)
     var thread = noticeState.incidents.threads[key] ?? AlertThread(isShared: isShared)
 
+    // A job that has not run since can keep an incident open until its cause returns weeks later.
+    if let began = alert.incident.host.map(awayTime(ofHost:)) ?? alert.causeStart,
+      let state = noticeState.incidents.states[alert.incident.key]
+    {
+      if let acknowledged = state.acknowledgement?.time, acknowledged < began {
+        noticeState.incidents.set(IncidentState(id: state.id, start: state.start), &output)
+        checkSoon(sources: noticeState.incidents.byIncident[state.id.key], &output)
+      }
+      let isRecurrence = began > max(thread.lastMessage, state.start + AlertThread.day)
+      if found == nil, isRecurrence { thread.messages = 0 }
+    }
+    // A run that waits although it has a worker is no longer held back by the acknowledged cause.
+    if alert.incident.kind != .job, alert.notice.health?.reason == .waitingTooLong {
+      noteFailures(["backlog"], in: alert.incident, &output)
+    }
     if delivery.phase == .closed { (delivery.need, delivery.sent) = (.update, .epoch) }
     if delivery.isUnresolved, delivery.need == .reminder, alert.isNew { delivery.need = .update }
     // The recipient believes that the problem is over, which must be corrected at once.

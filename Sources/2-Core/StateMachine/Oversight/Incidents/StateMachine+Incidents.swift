@@ -141,6 +141,7 @@ extension StateMachine {
     let id = IncidentID(finding.key)
     var source = noticeState.incidents.sources[id.findingID] ?? AlertSource()
     let isWorse = finding.isSevere && source.finding?.isSevere == false
+    let start = source.finding == nil ? time : nil
     (source.finding, source.open) = (finding, [id])
     store(source, of: id.findingID, &output)
     if finding.check == "notices" {
@@ -150,7 +151,7 @@ extension StateMachine {
       noteFailures(blocked, in: id, &output)
       for recipient in blocked { escalateAlerts(of: recipient, &output) }
     }
-    check(finding, isWorse: isWorse, &output)
+    check(finding, isWorse: isWorse, start: start, &output)
   }
 
   mutating func endFinding(key: String, _ output: inout ApplyOutput) {
@@ -170,8 +171,10 @@ extension StateMachine {
   }
 
   /// Sends the notifications that are due for an open or ended finding, and sets its timer.
-  mutating func check(_ finding: ClusterFinding, isWorse: Bool = false, _ output: inout ApplyOutput)
-  {
+  mutating func check(
+    _ finding: ClusterFinding, isWorse: Bool = false, start: Instant? = nil,
+    _ output: inout ApplyOutput
+  ) {
     let (id, operators) = (IncidentID(finding.key), noticeState.recipients(of: finding))
     // An alert about a broken channel skips that channel, where it would arrive after the repair.
     let reachable = operators.filter {
@@ -180,7 +183,7 @@ extension StateMachine {
     let alert = IncidentAlert(
       notice: notice(.cluster, about: finding), incident: id, recipients: reachable,
       cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
-      isSilenced: silenceEnd(host: finding.host) != nil)
+      isSilenced: silenceEnd(host: finding.host) != nil, causeStart: start)
     let next = deliver(
       noticeState.incidents.openFindings[id.findingID] == nil ? [] : [alert], of: id.findingID,
       to: AlertAudience(all: operators, ofRecovery: operators), &output)
