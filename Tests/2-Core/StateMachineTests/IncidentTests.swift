@@ -319,4 +319,22 @@ import Units
     inbox.node.runOnce("b", succeeds: false)
     #expect(inbox.wait(.hours(49)).count == (mailTo.isEmpty ? 1 : 3))
   }
+
+  @Test(arguments: [false, true], ["h1", "h2"])
+  func daemonRecoversOnceItStaysUpOnItsHost(atBoot: Bool, host: String) throws {
+    var inbox = Inbox()
+    let sessions = ["h1", "h2"].map { inbox.node.join($0) }
+    inbox.node.edit("a", "at_boot") { $0.atBoot = atBoot }
+    _ = inbox.node.enqueue("a")
+    for grant in inbox.node.dispatch([sessions[0]]) { inbox.node.fail(grant) }
+    inbox.node.edit("a", "timeouts.attempt") { $0.timeouts = Timeouts(attempt: .hours(1)) }
+    _ = inbox.node.enqueue("a")
+    let grants = inbox.node.dispatch([sessions[host == "h1" ? 0 : 1]])
+    #expect(inbox.wait() == [.failed])
+    try inbox.node.continueReloaded()
+    let recovers = atBoot && host == "h1"
+    #expect(inbox.wait(.minutes(15)) == (recovers ? [.recovered] : []))
+    for grant in grants { inbox.node.fail(grant) }
+    #expect(inbox.wait() == (recovers ? [.failed] : []))
+  }
 }

@@ -54,6 +54,17 @@ extension StateMachine {
     // are still watched.
     let isOld = ended == nil && (!isInService(job) || isRetiredSinceFailure(job))
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
+    if due.isEmpty, noticeState.watches[id].alerts.contains(.failed),
+      let run = restartedDaemon(job, at: time)
+    {
+      var watch = noticeState.watches[id]
+      var notice = JobNotice(kind: .recovered, host: watch.failure?.host ?? "")
+      (watch.alerts, watch.lapsed) = ([], [])
+      noticeState.watches.set(watch, of: id, &output)
+      address(&notice, from: job, run)
+      addEvent(for: notice, run)
+      recover(job, with: notice, policy, &output)
+    }
     if version.follows(.incidents) {
       next = min(next, report(due, among: all, of: job, policy, after: ended, &output))
     } else {

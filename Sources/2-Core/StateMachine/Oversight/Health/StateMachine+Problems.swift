@@ -39,7 +39,7 @@ extension StateMachine {
   private func problemsOfHistory(of job: Int32, at now: Instant) -> [JobProblem] {
     var found: [JobProblem] = []
     let watch = noticeState.watches[jobs[job: job].id]
-    if let since = jobs[job: job].counts.statistics.failingSince {
+    if let since = jobs[job: job].counts.statistics.failingSince, restartedDaemon(job, at: now) == nil {
       let statistics = jobs[job: job].counts.statistics
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
@@ -77,6 +77,20 @@ extension StateMachine {
         JobProblem(reason: .noRecentSuccess, since: since, begins: since + limit, limit: limit))
     }
     return found
+  }
+
+  /// Returns the run of an at-boot job that has replaced a failed one on its host and has stayed up. A
+  /// daemon never completes, so no success would end the failure that each shutdown causes.
+  func restartedDaemon(_ job: Int32, at now: Instant) -> LiveExecution? {
+    guard version.follows(.incidents), jobs[version: jobs[job: job].current].definition.message.atBoot
+    else { return nil }
+    var work = 0
+    let host = noticeState.watches[jobs[job: job].id].failure?.host
+    let slots = parts(of: job, work: &work).map(\.slot)
+    return slots.filter { remoteHost(of: $0) ?? hostLabel(of: $0) == host }.map { executions[$0] }.first {
+      $0.phase == .running && $0.granted + StateMachine.minRunLimit <= now
+        && $0.id > jobs[job: job].counts.statistics.lastFailure.execution
+    }
   }
 
   func isInService(_ job: Int32) -> Bool {
