@@ -337,4 +337,22 @@ import Units
     for grant in grants { inbox.node.fail(grant) }
     #expect(inbox.wait() == (recovers ? [.failed] : []))
   }
+
+  @Test func successesOfAnotherScheduleDoNotResetTheThreshold() throws {
+    var inbox = Inbox { $0.afterFailures = 2 }
+    for name in ["daily", "weekly"] {
+      let schedule = Schedule(name: name, job: "a", timing: .cron("0 0 1 6 *"))
+      inbox.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    }
+    let runs = [("weekly", false), ("weekly", true), ("weekly", false), ("daily", true), ("weekly", false)]
+    for (name, succeeds) in runs {
+      #expect(inbox.wait() == [])
+      inbox.node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "a/\(name)"))
+      for grant in inbox.node.startAll() {
+        if succeeds { inbox.node.complete(grant) } else { inbox.node.fail(grant) }
+      }
+      try inbox.node.continueReloaded()
+    }
+    #expect(inbox.wait() == [.failed])
+  }
 }

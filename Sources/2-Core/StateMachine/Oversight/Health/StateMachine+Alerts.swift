@@ -119,7 +119,16 @@ extension StateMachine {
     failure?.incident = isOwnIncident ? nil : incident(of: execution)
     if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
     if !execution.options.isOwnPart {
-      if ended.state != .cancelled, !hasSkippedWork(ended) { watch.failure = failure }
+      if ended.state != .cancelled, !hasSkippedWork(ended) {
+        watch.failure = failure
+        // The successes of one schedule must not keep another one below the threshold forever.
+        if version.follows(.incidents), policy?.afterFailures ?? 0 > 1 {
+          let (key, all) = (execution.schedule.rawValue, jobs[job: job].schedules)
+          let counted = Set(all.prefix(all.count > 1 ? Self.maxWatchedSchedules : 0).map(\.rawValue))
+          watch.scheduleFailures[key] = failure == nil ? nil : (watch.scheduleFailures[key] ?? 0) + 1
+          watch.scheduleFailures = watch.scheduleFailures.filter { counted.contains($0.key) }
+        }
+      }
       if ended.state != .cancelled, ended.state != .expired {
         forgetMissedRuns(after: execution, in: &watch)
       }

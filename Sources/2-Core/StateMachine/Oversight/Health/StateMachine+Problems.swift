@@ -46,7 +46,7 @@ extension StateMachine {
       let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
       let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
       let isTolerated =
-        max(statistics.history.failures, 1) < threshold
+        max(statistics.history.failures, watch.scheduleFailures.values.max() ?? 1) < threshold
         && watch.failure?.reason != FlowReason.cleanupFailed
       found.append(
         JobProblem(

@@ -31,6 +31,8 @@ struct JobWatch: Hashable, Sendable {
   var failedPart: PartFailure?
   /// The most recent runs that a user has started, from machine version 11 on.
   var manualRuns: [RecordID] = []
+  /// The failures in a row of each schedule, if the job has several and a threshold for failures.
+  var scheduleFailures: [UInt64: UInt64] = [:]
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -58,7 +60,9 @@ struct JobWatch: Hashable, Sendable {
     for item in misses { item.write(to: &record) }
     record.id(failedPart?.parent ?? .none)
     failedPart?.failure.write(to: &record)
-    if !manualRuns.isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
+    let failures = scheduleFailures.sorted { $0.key < $1.key }
+    if !manualRuns.isEmpty || !failures.isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
+    if !failures.isEmpty { for list in [failures.map(\.key), failures.map(\.value)] { record.numbers(list) } }
     return record.bytes
   }
 
@@ -79,6 +83,8 @@ struct JobWatch: Hashable, Sendable {
       watch.failedPart = PartFailure(parent: parent, failure: LastFailure(from: &record))
     }
     if !record.isAtEnd { watch.manualRuns = record.numbers().map { RecordID($0) } }
+    guard !record.isAtEnd else { return watch }
+    watch.scheduleFailures = Dictionary(zip(record.numbers(), record.numbers())) { $1 }
     return watch
   }
 }
