@@ -264,6 +264,8 @@ extension SingleNode {
       (false, true, []), (true, true, [.output]), (true, false, [.failed]),
       (true, false, []),
       (false, false, []), (true, true, [.recovered, .output]),
+      // The second relapse sends no alert, so its output is sent by itself.
+      (true, false, [.failed]), (false, true, []), (true, false, isSilenced ? [] : [.output]),
     ]
     for run in runs {
       _ = node.enqueue("a")

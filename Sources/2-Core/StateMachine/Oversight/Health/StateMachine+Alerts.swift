@@ -152,8 +152,12 @@ extension StateMachine {
     if ended.state.isFailure, version.follows(.incidents) {
       guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
       // The output of a job that is known to fail is sent with the messages of its incident.
-      let isKnown = noticeState.watches[ended.job].alerts.contains(.failed)
-      let informed = isKnown ? recipients(of: job, policy) { $0.includes(.failed) } : []
+      // A relapse of a flapping job may end before the next of them, so its output cannot wait.
+      let deliveries = noticeState.incidents.sources[ended.job]?.deliveries ?? []
+      let covered = deliveries.filter { $0.kind == .failed && ($0.sent == time || isAcknowledged($0)) }
+      let informed = recipients(of: job, policy) { $0.includes(.failed) }.filter {
+        watch.alerts.contains(.failed) || covered.map(\.recipient).contains($0)
+      }
       return sendOutput(of: execution, ended, policy, except: informed, &output)
     }
     // The notification of a new failure already includes the log.
