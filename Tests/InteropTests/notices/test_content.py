@@ -110,6 +110,17 @@ class Content(NoticeCase):
         self.assertEqual([one["changes"] for one in self.notices("job=sync")], [sent, sent])
         self.assertNotRegex(mail.text + json.dumps(sent), "hunter|opensesame|abracadabra")
 
+    def test_a_failed_flow_is_linked_and_requeued_as_a_whole(self):
+        steps = "--step 'a -- true' --step 'b:a -- seq 41 42; false'"
+        self.ctl(f"job create two-steps {steps} --retries 0 --notify flow@example.org")
+        run = self.execute("two-steps")
+        self.delivered("job=two-steps&recipient=flow@example.org")
+        (mail,) = [one for one in self.mail.mails if one.recipients == ["flow@example.org"]]
+        self.assertRegex(mail.text, f"Link: .*/executions/{run}\n")
+        self.assertRegex(mail.text, r"41\s+42")
+        self.assertIn(f"'clusterctl execution requeue {run}'", mail.text)
+        self.ctl("job get two-steps", f"'clusterctl execution requeue {run}'")
+
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"
         # Without a mail server, all of them wait together.

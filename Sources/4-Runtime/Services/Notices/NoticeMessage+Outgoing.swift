@@ -61,9 +61,10 @@ extension NoticeContent {
     // The error is shown in its own row, so the health message gives only the reason for a wait as
     // its cause.
     let waitReason = detail?.waitReason ?? ""
-    let name = notice.job
+    let (name, part, flow) = (notice.job, notice.execution, notice.failedFlow)
     notice.health?.cause = waitReason
-    notice.health?.addWording(job: name)
+    if flow != nil { notice.health?.execution = part }
+    notice.health?.addWording(job: name, flow: flow)
     let others = notice.kind == .cluster ? "(other findings)" : "(other jobs)"
     self.init(
       kind: notice.contentKind, job: name.isEmpty && notice.incident == nil ? others : name,
@@ -138,8 +139,13 @@ extension JobNotice {
     }
   }
 
+  /// The notification of a failed flow names the part that has the log, and its health names the flow.
+  fileprivate var failedFlow: String? {
+    health.flatMap { ["", execution].contains($0.execution) ? nil : $0.execution }
+  }
+
   fileprivate var consolePath: String {
-    if !execution.isEmpty { return "/executions/\(execution)" }
+    if !execution.isEmpty { return "/executions/\(failedFlow ?? execution)" }
     if !job.isEmpty { return "/jobs/\(job)" }
     return incident == nil ? "/jobs" : "/incidents"
   }

@@ -94,7 +94,7 @@ extension Rendering {
     {
       health.cause = machine.executions[slot].stopFailure?.error ?? waiting(machine, slot).detail
     }
-    health.addWording(job: machine.jobs[job: job].name)
+    health.addWording(job: machine.jobs[job: job].name, flow: problem.flow?.text)
     return health
   }
 }

@@ -4,9 +4,10 @@ import Units
 /// The messages that describe a job's health. They are never stored, so they can be reworded in any
 /// release.
 extension JobHealth {
-  /// Sets `message` and `nextStep` from the other fields.
-  public mutating func addWording(job: String) {
-    let (what, next) = sentences(job: job)
+  /// Sets `message` and `nextStep` from the other fields. `flow` is the ID of the top-level execution,
+  /// if the execution is a failed part of it.
+  public mutating func addWording(job: String, flow: String? = nil) {
+    let (what, next) = sentences(job: job, flow: flow)
     let because = cause.split(whereSeparator: \.isNewline).first.map { ": \($0)" } ?? ""
     message = what.isEmpty ? "" : what + because + (because.last == "." ? "" : ".")
     nextStep = next
@@ -29,7 +30,7 @@ extension JobHealth {
     }
   }
 
-  private func sentences(job: String) -> (what: String, next: String) {
+  private func sentences(job: String, flow: String?) -> (what: String, next: String) {
     let run = step.isEmpty ? "A run" : "Step '\(step)'"
     let onHost = host.isEmpty ? "" : " on \(host)"
     let limitText = JobHealth.text(limit ?? .zero)
@@ -58,11 +59,13 @@ extension JobHealth {
         host.isEmpty
         ? "Inspect the run with 'clusterctl execution get"
         : "Read the run's log with 'clusterctl logs"
+      let again =
+        (flow ?? (host.isEmpty ? execution : nil))
+        .map { "run the failed parts again with 'clusterctl execution requeue \($0)'" }
+        ?? "run the job again with 'clusterctl run \(job)'"
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
-        """
-        \(look) \(execution)', fix the cause, and run the job again with 'clusterctl run \(job)'.
-        """
+        "\(look) \(execution)', fix the cause, and \(again)."
       )
     case .runningTooLong where detail == "REPORT":
       return (

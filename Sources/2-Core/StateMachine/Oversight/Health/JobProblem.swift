@@ -22,6 +22,8 @@ struct JobProblem: Sendable {
   var step = ""
   var host = ""
   var subject = ""
+  /// The top-level execution, if `execution` is a failed part of it.
+  var flow: RecordID?
 
   var notifyTime: Instant { grace.map { begins + $0 } ?? .distantFuture }
 

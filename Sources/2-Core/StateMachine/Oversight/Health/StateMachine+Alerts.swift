@@ -85,6 +85,7 @@ extension StateMachine {
     notice.execution = problem.message.execution
     if problem.reason == .lastRunFailed {
       noticeState.watches[jobs[job: job].id].failure?.describe(in: &notice)
+      if version.follows(.incidents), let flow = problem.flow { notice.health?.execution = flow.text }
     } else if problem.state == .stuck {
       (notice.reason, notice.limit) = ("WAITING", problem.notifyTime - problem.since)
     }

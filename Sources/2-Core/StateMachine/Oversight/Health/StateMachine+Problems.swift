@@ -55,7 +55,8 @@ extension StateMachine {
           execution: part == .none ? statistics.lastFailure.execution : part,
           count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
-          host: isHostAbsent ? "" : watch.failure?.host ?? ""))
+          host: isHostAbsent ? "" : watch.failure?.host ?? "",
+          flow: part == .none ? nil : watch.failure?.incident?.run ?? statistics.lastFailure.execution))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
       guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {
