@@ -190,7 +190,9 @@ import Units
     var inbox = Inbox()
     inbox.node.disconnect(inbox.node.join("db1"))
     _ = inbox.node.job("monthly") {
-      ($0.placement, $0.timeouts) = (Placement(required: "host = db1"), Timeouts(startWithin: .hours(1)))
+      ($0.placement, $0.timeouts) = (
+        Placement(required: "host = db1"), Timeouts(startWithin: .hours(1))
+      )
       $0.notify = NotifyPolicy(to: [SingleNode.ops])
     }
     _ = inbox.node.enqueue("monthly")

@@ -43,7 +43,7 @@ import Units
   @Test func newCauseIsAnnouncedAtOnceAndWithdrawsTheAcknowledgement() {
     var inbox = Inbox()
     inbox.fail()
-    _ = inbox.change { $0.acknowledge("job/a", by: "ann", note: "", undo: false, &$1) }
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
     #expect(inbox.fail() + inbox.wait(.hours(50)) == [])
     #expect(inbox.fail("No space left on device") == [.failed])
     #expect(inbox.fail() == [])
@@ -344,7 +344,9 @@ import Units
       let schedule = Schedule(name: name, job: "a", timing: .cron("0 0 1 6 *"))
       inbox.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
     }
-    let runs = [("weekly", false), ("weekly", true), ("weekly", false), ("daily", true), ("weekly", false)]
+    let runs = [
+      ("weekly", false), ("weekly", true), ("weekly", false), ("daily", true), ("weekly", false),
+    ]
     for (name, succeeds) in runs {
       #expect(inbox.wait() == [])
       inbox.node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "a/\(name)"))

@@ -80,8 +80,9 @@ extension AlertReport {
         "Notifications are not being delivered: \(reason)\(reason.hasSuffix(".") ? "" : ".")",
       nextStep:
         """
-        Fix the mail server or the channel. If the recipient is wrong, discard its \
-        notifications with 'clusterctl notification discard \(AlertReport.argument(recipient.name))'.
+        Fix the mail server or the channel, and run 'clusterctl notification retry'. \
+        If the recipient is wrong, discard its notifications with 'clusterctl notification discard \
+        \(AlertReport.argument(recipient.name))'.
         """,
       time: recipient.since)
   }

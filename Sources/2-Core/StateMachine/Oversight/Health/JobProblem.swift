@@ -29,11 +29,11 @@ struct JobProblem: Sendable {
 
   var state: JobHealth.State {
     switch reason {
-    case .hostLeftOut, .workSkipped: .stale
     case .lastRunFailed: .failing
     case .runningTooLong, .runsSkipped, .workerLost, .stopFailed: .overdue
     case .noWorker, .waitingTooLong, .paused: .stuck
-    case .noRecentSuccess, .successMissing, .stopped, .pauseImposed: .stale
+    case .noRecentSuccess, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped:
+      .stale
     case .unspecified, .unrecognized: .unspecified
     }
   }
@@ -46,10 +46,9 @@ struct JobProblem: Sendable {
     case .noWorker: detail == Self.cleanup ? 0 : 1
     case .runningTooLong: 2
     case .waitingTooLong: 3
-    case .hostLeftOut, .workSkipped: 6
     case .runsSkipped: execution == .none ? 6 : 4
     case .lastRunFailed: 5
-    case .stopped, .pauseImposed: 6
+    case .stopped, .pauseImposed, .hostLeftOut, .workSkipped: 6
     case .noRecentSuccess, .successMissing: 7
     case .paused, .unspecified, .unrecognized: 8
     }
@@ -59,9 +58,8 @@ struct JobProblem: Sendable {
     switch reason {
     case .lastRunFailed: detail == "EXPIRED" ? .didNotStart : .failed
     case .runningTooLong, .stopFailed: .ranTooLong
-    case .workSkipped: .noSuccess
     case .workerLost: .workerLost
-    case .noRecentSuccess, .stopped: .noSuccess
+    case .noRecentSuccess, .stopped, .workSkipped: .noSuccess
     case .successMissing: detail == "NO_RUN" ? .didNotStart : .noSuccess
     case .pauseImposed: detail == "FAILURE" ? .failed : .didNotStart
     default: .didNotStart

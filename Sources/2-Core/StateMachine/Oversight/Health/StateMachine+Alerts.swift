@@ -8,6 +8,7 @@ extension StateMachine {
   /// The maximum interval between checks of a job with a flow, because a flow's members change
   /// without touching its job.
   private static let flowCheckInterval = TimeSpan.minutes(1)
+  private static let maxCountedFailures = 255
 
   /// Makes the next entry check the job.
   mutating func checkSoon(_ job: Int32, _ output: inout ApplyOutput) {
@@ -54,10 +55,8 @@ extension StateMachine {
     // are still watched.
     let isOld = ended == nil && (!isInService(job) || isRetiredSinceFailure(job))
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
-    if due.isEmpty, noticeState.watches[id].alerts.contains(.failed),
-      let run = restartedDaemon(job, at: time)
-    {
-      var watch = noticeState.watches[id]
+    var watch = noticeState.watches[id]
+    if due.isEmpty, watch.alerts.contains(.failed), let run = revival(of: job, at: time) {
       var notice = JobNotice(kind: .recovered, host: watch.failure?.host ?? "")
       (watch.alerts, watch.lapsed) = ([], [])
       noticeState.watches.set(watch, of: id, &output)
@@ -72,7 +71,7 @@ extension StateMachine {
     }
     for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
     if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
-    var watch = noticeState.watches[id]
+    watch = noticeState.watches[id]
     watch.nextCheck = next
     noticeState.watches.set(watch, of: id, &output)
   }
@@ -85,7 +84,9 @@ extension StateMachine {
     notice.execution = problem.message.execution
     if problem.reason == .lastRunFailed {
       noticeState.watches[jobs[job: job].id].failure?.describe(in: &notice)
-      if version.follows(.incidents), let flow = problem.flow { notice.health?.execution = flow.text }
+      if version.follows(.incidents), let flow = problem.flow {
+        notice.health?.execution = flow.text
+      }
     } else if problem.state == .stuck {
       (notice.reason, notice.limit) = ("WAITING", problem.notifyTime - problem.since)
     }
@@ -123,11 +124,12 @@ extension StateMachine {
       if ended.state != .cancelled, !hasSkippedWork(ended) {
         watch.failure = failure
         // The successes of one schedule must not keep another one below the threshold forever.
-        if version.follows(.incidents), policy?.afterFailures ?? 0 > 1 {
-          let (key, all) = (execution.schedule.rawValue, jobs[job: job].schedules)
-          let counted = Set(all.prefix(all.count > 1 ? Self.maxWatchedSchedules : 0).map(\.rawValue))
-          watch.scheduleFailures[key] = failure == nil ? nil : (watch.scheduleFailures[key] ?? 0) + 1
-          watch.scheduleFailures = watch.scheduleFailures.filter { counted.contains($0.key) }
+        let schedule = execution.schedule
+        let isCounted = schedule != .none && policy?.afterFailures ?? 0 > 1
+        if failure == nil {
+          watch.failedSchedules.removeAll { $0 == schedule }
+        } else if version.follows(.incidents), isCounted, jobs[job: job].schedules.count > 1 {
+          watch.failedSchedules = watch.failedSchedules.suffix(Self.maxCountedFailures) + [schedule]
         }
       }
       if ended.state != .cancelled, ended.state != .expired {
@@ -155,7 +157,9 @@ extension StateMachine {
       // The output of a job that is known to fail is sent with the messages of its incident.
       // A relapse of a flapping job may end before the next of them, so its output cannot wait.
       let deliveries = noticeState.incidents.sources[ended.job]?.deliveries ?? []
-      let covered = deliveries.filter { $0.kind == .failed && ($0.sent == time || isAcknowledged($0)) }
+      let covered = deliveries.filter {
+        $0.kind == .failed && ($0.sent == time || isAcknowledged($0))
+      }
       let informed = recipients(of: job, policy) { $0.includes(.failed) }.filter {
         watch.alerts.contains(.failed) || covered.map(\.recipient).contains($0)
       }

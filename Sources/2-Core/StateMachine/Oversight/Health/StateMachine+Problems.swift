@@ -39,14 +39,15 @@ extension StateMachine {
   private func problemsOfHistory(of job: Int32, at now: Instant) -> [JobProblem] {
     var found: [JobProblem] = []
     let watch = noticeState.watches[jobs[job: job].id]
-    if let since = jobs[job: job].counts.statistics.failingSince, restartedDaemon(job, at: now) == nil {
+    if let since = jobs[job: job].counts.statistics.failingSince, revival(of: job, at: now) == nil {
       let statistics = jobs[job: job].counts.statistics
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
       let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
       let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
+      let ofSchedule = watch.failedSchedules.count { $0 == watch.failedSchedules.last }
       let isTolerated =
-        max(statistics.history.failures, watch.scheduleFailures.values.max() ?? 1) < threshold
+        max(statistics.history.failures, UInt64(ofSchedule), 1) < threshold
         && watch.failure?.reason != FlowReason.cleanupFailed
       found.append(
         JobProblem(
@@ -56,7 +57,8 @@ extension StateMachine {
           count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
           host: isHostAbsent ? "" : watch.failure?.host ?? "",
-          flow: part == .none ? nil : watch.failure?.incident?.run ?? statistics.lastFailure.execution))
+          flow: part == .none
+            ? nil : watch.failure?.incident?.run ?? statistics.lastFailure.execution))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
       guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {
@@ -82,16 +84,15 @@ extension StateMachine {
 
   /// Returns the run of an at-boot job that has replaced a failed one on its host and has stayed up. A
   /// daemon never completes, so no success would end the failure that each shutdown causes.
-  func restartedDaemon(_ job: Int32, at now: Instant) -> LiveExecution? {
-    guard version.follows(.incidents), jobs[version: jobs[job: job].current].definition.message.atBoot
-    else { return nil }
-    var work = 0
+  func revival(of job: Int32, at now: Instant) -> LiveExecution? {
+    let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
+    guard isAtBoot, version.follows(.incidents) else { return nil }
     let host = noticeState.watches[jobs[job: job].id].failure?.host
-    let slots = parts(of: job, work: &work).map(\.slot)
-    return slots.filter { remoteHost(of: $0) ?? hostLabel(of: $0) == host }.map { executions[$0] }.first {
-      $0.phase == .running && $0.granted + StateMachine.minRunLimit <= now
-        && $0.id > jobs[job: job].counts.statistics.lastFailure.execution
-    }
+    let failed = jobs[job: job].counts.statistics.lastFailure.execution
+    var work = 0
+    return parts(of: job, work: &work).map(\.slot)
+      .filter { remoteHost(of: $0) ?? hostLabel(of: $0) == host }.map { executions[$0] }
+      .first { $0.id > failed && $0.phase == .running && $0.granted + Self.minRunLimit <= now }
   }
 
   func isInService(_ job: Int32) -> Bool {

@@ -84,14 +84,6 @@ struct IncidentTable: Sendable {
     set(thread, key: key, &output)
   }
 
-  mutating func set(
-    _ acknowledgement: Acknowledgement?, of id: IncidentID, _ output: inout ApplyOutput
-  ) {
-    guard var state = states[id.key] else { return }
-    state.acknowledgement = acknowledgement
-    set(state, &output)
-  }
-
   private mutating func store(_ new: AlertSource, of id: RecordID)
     -> (incidents: [UInt64], threads: [UInt64], resolved: [UInt64])
   {

@@ -159,7 +159,7 @@ extension StateMachine {
     var thread = noticeState.incidents.threads[key] ?? AlertThread(isShared: isShared)
 
     // A job that has not run since can keep an incident open until its cause returns weeks later.
-    if let began = alert.incident.host.map(awayTime(ofHost:)) ?? alert.causeStart,
+    if let began = alert.incident.host.flatMap({ awayTime(ofHost: $0) }) ?? alert.causeStart,
       let state = noticeState.incidents.states[alert.incident.key]
     {
       if let acknowledged = state.acknowledgement?.time, acknowledged < began {

@@ -59,17 +59,6 @@ extension StateMachine {
       isFlapping: members.contains(where: isFlapping), acknowledgement: state.acknowledgement)
   }
 
-  /// Stops or resumes an incident's reminders and updates.
-  mutating func acknowledge(
-    _ text: String, by author: String, note: String, undo: Bool, _ output: inout ApplyOutput
-  ) {
-    let (id, acknowledgement) = (
-      IncidentID(text), Acknowledgement(time: time, author: author, note: note)
-    )
-    noticeState.incidents.set(undo ? nil : acknowledgement, of: id, &output)
-    if undo { checkSoon(sources: noticeState.incidents.byIncident[id.key], &output) }
-  }
-
   /// Records what is failing in an incident. An acknowledgement covers only the failures that were
   /// known when it was given, so any other failure withdraws it.
   mutating func noteFailures(_ labels: [String], in id: IncidentID, _ output: inout ApplyOutput) {
@@ -163,11 +152,6 @@ extension StateMachine {
     source.recover(with: notice(.recovered, about: finding), lasting: [], at: time)
     store(source, of: id, &output)
     check(finding, &output)
-  }
-
-  /// Announces the open findings to new operators.
-  mutating func operatorsChanged(_ output: inout ApplyOutput) {
-    checkSoon(sources: noticeState.incidents.openFindings.keys, &output)
   }
 
   /// Sends the notifications that are due for an open or ended finding, and sets its timer.

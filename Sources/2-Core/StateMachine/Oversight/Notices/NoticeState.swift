@@ -17,18 +17,16 @@ struct NoticeState: Sendable {
   /// record ids that a command relies on.
   var events: [(event: NewEvent, origin: EventOrigin)] = []
 
-  private var hearsAllJobs = false
+  /// Whether there are operators, so that the alerts of every job reach somebody.
+  private(set) var coversAllJobs = false
   private var heardModules: Set<String> = []
 
-  /// Whether there are operators, so that the alerts of every job reach somebody.
-  var coversAllJobs: Bool { hearsAllJobs }
+  var hasSubscriptions: Bool { coversAllJobs || !heardModules.isEmpty }
 
-  var hasSubscriptions: Bool { hearsAllJobs || !heardModules.isEmpty }
-
-  func isSubscribed(to module: String) -> Bool { hearsAllJobs || heardModules.contains(module) }
+  func isSubscribed(to module: String) -> Bool { coversAllJobs || heardModules.contains(module) }
 
   mutating func indexSubscriptions() {
-    hearsAllJobs = !settings.operators.isEmpty || channels.all.contains { $0.message.allJobs }
+    coversAllJobs = !settings.operators.isEmpty || channels.all.contains { $0.message.allJobs }
     heardModules = Set(channels.all.flatMap(\.message.modules))
   }
 
@@ -102,7 +100,7 @@ struct NoticeState: Sendable {
   }
 
   var memoryLines: [String] {
-    ["notices \(Hash128(of: settings.encoded())) \(hearsAllJobs) \(heardModules.sorted())"]
+    ["notices \(Hash128(of: settings.encoded())) \(coversAllJobs) \(heardModules.sorted())"]
       + incidents.memoryLines + channels.memoryLines + watches.memoryLines + outboxes.memoryLines
       + watchdog.memoryLines
   }

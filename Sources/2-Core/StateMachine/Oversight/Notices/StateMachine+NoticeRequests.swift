@@ -27,7 +27,7 @@ extension StateMachine {
       if hasNewOperators {
         noticeState.indexSubscriptions()
         for job in jobs.order { updateWatch(of: job, &output) }
-        operatorsChanged(&output)
+        checkSoon(sources: noticeState.incidents.openFindings.keys, &output)
       }
     }
     for recipient in noticeState.outboxes.byRecipient.keys.sorted() {
@@ -106,7 +106,7 @@ extension StateMachine {
     } else {
       noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
     }
-    if version.follows(.operators) { operatorsChanged(&output) }
+    checkSoon(sources: noticeState.incidents.openFindings.keys, &output)
     let hasNewAudience =
       version.follows(.newRecipientsAreNotified)
       && (old.addresses != new.addresses || old.on != new.on)

@@ -31,8 +31,8 @@ struct JobWatch: Hashable, Sendable {
   var failedPart: PartFailure?
   /// The most recent runs that a user has started, from machine version 11 on.
   var manualRuns: [RecordID] = []
-  /// The failures in a row of each schedule, if the job has several and a threshold for failures.
-  var scheduleFailures: [UInt64: UInt64] = [:]
+  /// The schedule of each recent failure that no success of that schedule has followed.
+  var failedSchedules: [RecordID] = []
 
   /// Ends an alert, so that its problem is announced again if it returns.
   mutating func lapse(_ kind: NotifyPolicy.Kind) {
@@ -60,9 +60,8 @@ struct JobWatch: Hashable, Sendable {
     for item in misses { item.write(to: &record) }
     record.id(failedPart?.parent ?? .none)
     failedPart?.failure.write(to: &record)
-    let failures = scheduleFailures.sorted { $0.key < $1.key }
-    if !manualRuns.isEmpty || !failures.isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
-    if !failures.isEmpty { for list in [failures.map(\.key), failures.map(\.value)] { record.numbers(list) } }
+    if !(manualRuns + failedSchedules).isEmpty { record.numbers(manualRuns.map(\.rawValue)) }
+    if !failedSchedules.isEmpty { record.numbers(failedSchedules.map(\.rawValue)) }
     return record.bytes
   }
 
@@ -83,8 +82,7 @@ struct JobWatch: Hashable, Sendable {
       watch.failedPart = PartFailure(parent: parent, failure: LastFailure(from: &record))
     }
     if !record.isAtEnd { watch.manualRuns = record.numbers().map { RecordID($0) } }
-    guard !record.isAtEnd else { return watch }
-    watch.scheduleFailures = Dictionary(zip(record.numbers(), record.numbers())) { $1 }
+    if !record.isAtEnd { watch.failedSchedules = record.numbers().map { RecordID($0) } }
     return watch
   }
 }

@@ -11,10 +11,13 @@ extension StateMachine {
     let (id, principal) = (request.incident, command.principal)
     guard !id.isEmpty else { throw .required("incident") }
     try Bounds.check(text: request.note, "note", StateMachine.maxAlertNote)
-    guard let incident = openIncident(id), shows(incident, to: principal) else {
-      throw .notFound(.incident, name: id)
-    }
-    acknowledge(incident.id, by: principal, note: request.note, undo: request.undo, &output)
+    guard let incident = openIncident(id), shows(incident, to: principal),
+      var state = noticeState.incidents.states[IncidentID(id).key]
+    else { throw .notFound(.incident, name: id) }
+    state.acknowledgement =
+      request.undo ? nil : Acknowledgement(time: time, author: principal, note: request.note)
+    noticeState.incidents.set(state, &output)
+    if request.undo { checkSoon(sources: noticeState.incidents.byIncident[state.id.key], &output) }
     return answer(output) {
       var reader = HealthReader(at: time)
       return view(of: openIncident(id) ?? incident, visibility(for: principal), &reader).encoded()
