@@ -117,7 +117,7 @@ class Content(NoticeCase):
         self.delivered("job=two-steps&recipient=flow@example.org")
         (mail,) = [one for one in self.mail.mails if one.recipients == ["flow@example.org"]]
         self.assertRegex(mail.text, f"Link: .*/executions/{run}\n")
-        self.assertRegex(mail.text, r"41\s+42")
+        self.assertRegex(mail.text, r"41\n +42")
         self.assertIn(f"'clusterctl execution requeue {run}'", mail.text)
         self.ctl("job get two-steps", f"'clusterctl execution requeue {run}'")
 
