@@ -33,6 +33,9 @@ extension JobNotice {
 }
 
 extension NoticeSettings {
+  /// The secret in which `clusterctl` and the console store the SMTP password.
+  package static let passwordSecret = "notices/smtp-password"
+
   /// Describes where the heartbeat is sent. Empty if no heartbeat is configured.
   public var heartbeatTarget: String {
     heartbeatUrlSecret.isEmpty ? heartbeatUrl : "the URL in secret \(heartbeatUrlSecret)"

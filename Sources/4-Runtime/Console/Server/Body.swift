@@ -45,8 +45,7 @@ extension Response {
 
   /// Returns a file that the browser saves and never displays.
   static func download(_ name: String, type: String, _ body: ResponseBody) -> Response {
-    let safe = String(
-      name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) })
+    let safe = name.filter(\.isSafeInName)
     return Response(
       status: .ok,
       headers: [
@@ -59,4 +58,9 @@ extension Response {
     download(
       name, type: "application/octet-stream", ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
   }
+}
+
+extension Character {
+  /// Whether the character needs no escaping in a file name, a header or a cookie.
+  var isSafeInName: Bool { isASCII && (isLetter || isNumber || "._-".contains(self)) }
 }

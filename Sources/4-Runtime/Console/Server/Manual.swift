@@ -57,7 +57,7 @@ final class Manual: Sendable {
     let names = link.segments.dropFirst()
     guard let name = names.last else { return .redirect(to: link / "index.html") }
     guard let type = Assets.types[name.split(separator: ".").last],
-      names.allSatisfy(Manual.isFileName),
+      names.allSatisfy({ !$0.hasPrefix(".") && $0.allSatisfy(\.isSafeInName) }),
       let body = body(at: names.joined(separator: "/"))
     else {
       throw Failure(
@@ -70,11 +70,6 @@ final class Manual: Sendable {
     response.headers[.contentSecurityPolicy] = Manual.policy
     response.headers[.cacheControl] = "max-age=600"
     return response
-  }
-
-  private static func isFileName(_ name: String) -> Bool {
-    !name.hasPrefix(".")
-      && name.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) }
   }
 
   private func body(at path: String) -> Body? {

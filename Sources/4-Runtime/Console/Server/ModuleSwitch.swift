@@ -48,8 +48,7 @@ struct ModuleSwitch: Sendable {
   }
 
   private static func isName(_ text: String) -> Bool {
-    text.utf8.count <= maxNameBytes
-      && text.allSatisfy { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) }
+    text.utf8.count <= maxNameBytes && text.allSatisfy(\.isSafeInName)
   }
 
   /// Returns nothing if there are no modules to choose between.

@@ -4,8 +4,6 @@ import Messages
 import Units
 
 enum NoticeForms {
-  private static let passwordSecret = "notices/smtp-password"
-
   static var settingsRows: [FormRow<NoticeSettings>] {
     let usual: [FormRow<NoticeSettings>] = [
       FormRow<NoticeSettings>.lines(
@@ -31,7 +29,7 @@ enum NoticeForms {
       .text(
         "smtp_password_secret", \.smtpPasswordSecret, "smtp-password-secret",
         "SMTP password secret",
-        hint: "The secret in which the password is stored. Default: \(passwordSecret)."),
+        hint: "The secret in which the password is stored. Default: \(NoticeSettings.passwordSecret)."),
       .list(
         "allowed_hosts", \.allowedHosts, "allow", "Allowed webhook hosts",
         hint: "HOST, HOST:PORT or *.DOMAIN. Separate entries with commas."),
@@ -89,7 +87,7 @@ enum NoticeForms {
       var mask = values.changed.filter { $0 != password.name }
       let value = values.bytes(password.name)
       if !value.isEmpty, settings.smtpPasswordSecret.isEmpty {
-        settings.smtpPasswordSecret = passwordSecret
+        settings.smtpPasswordSecret = NoticeSettings.passwordSecret
         mask.append("smtp_password_secret")
       }
       func save(isDryRun: Bool) async throws {

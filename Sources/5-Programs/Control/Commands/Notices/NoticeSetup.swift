@@ -96,15 +96,13 @@ struct NoticeSetup: ClusterCommand {
           --heartbeat-url https://monitor.example.org/ping/carillon
       """, aliases: ["settings"])
 
-  static let passwordSecret = "notices/smtp-password"
-
   @OptionGroup var global: GlobalOptions
   @OptionGroup var settings: FieldFlags<Updating<NoticeSettingsOptions>>
   @Option(
     help: ArgumentHelp(
       """
       Read the mail server password from this file (- for standard input), and store it as the \
-      secret \(passwordSecret).
+      secret \(NoticeSettings.passwordSecret).
       """,
       valueName: "file"), completion: .file())
   var smtpPasswordFile: String?
@@ -157,7 +155,7 @@ struct NoticeSetup: ClusterCommand {
         throw Problem(
           "--smtp-password-file and --smtp-password-secret cannot be used together", status: .usage)
       }
-      wanted.smtpPasswordSecret = NoticeSetup.passwordSecret
+      wanted.smtpPasswordSecret = NoticeSettings.passwordSecret
     }
     for host in ChoiceText.split(disallow) {
       guard stored.allowedHosts.contains(host) else {
@@ -176,7 +174,7 @@ struct NoticeSetup: ClusterCommand {
 
   private func store(_ password: Bytes, on cluster: Cluster) async throws {
     let secret = Secret(
-      name: NoticeSetup.passwordSecret, description: "The password at the mail server.",
+      name: NoticeSettings.passwordSecret, description: "The password at the mail server.",
       value: password, noJobs: true)
     do {
       let _: Secret = try await cluster.write(
