@@ -490,9 +490,10 @@ add(
 add(
   "Tests/6-Lab",
   [
+    module("HistoryReader", ["Checkers", "Messages", "Units"]),
     tests(
       "SimulatorTests",
-      ["TestKit", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+      ["TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
     program(
       "fuzz",
       [
@@ -502,7 +503,7 @@ add(
       ] + nio, folder: "Fuzz"),
     tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
     tests(
-      "CheckersTests", ["TestKit", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
+      "CheckersTests", ["TestKit", "HistoryReader", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
     tests("FaultLabTests", ["TestKit", "FaultLab", "Checkers", "GRPC", "Units"] + nio),
   ])
 

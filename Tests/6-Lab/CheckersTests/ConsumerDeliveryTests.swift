@@ -1,3 +1,4 @@
+import HistoryReader
 import Testing
 import Units
 

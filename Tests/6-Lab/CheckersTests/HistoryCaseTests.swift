@@ -1,5 +1,6 @@
 import Checkers
 import Foundation
+import HistoryReader
 import Testing
 import Units
 

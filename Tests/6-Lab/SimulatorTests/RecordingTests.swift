@@ -1,4 +1,5 @@
 import Checkers
+import HistoryReader
 import Testing
 import Units
 

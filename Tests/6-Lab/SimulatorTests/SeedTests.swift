@@ -1,6 +1,7 @@
 import Checkers
 import StateMachine
 import TestKit
+import HistoryReader
 import Testing
 import Units
 

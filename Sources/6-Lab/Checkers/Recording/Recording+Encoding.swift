@@ -46,7 +46,7 @@ extension Recording {
     return writer.closed()
   }
 
-  enum LineType: String, CaseIterable {
+  package enum LineType: String, CaseIterable {
     case invoke
     case ok
     case fail
@@ -58,8 +58,8 @@ extension Recording {
 }
 
 /// The names of operations and observations in the JSON lines.
-enum Fields {
-  static func name(_ operation: ClientOperation) -> String {
+package enum Fields {
+  package static func name(_ operation: ClientOperation) -> String {
     switch operation {
     case .define(let kind, _, let change):
       let verb =

@@ -1,3 +1,4 @@
+public import Checkers
 internal import Messages
 public import Units
 
