@@ -56,6 +56,16 @@ import Testing
     #expect(HTML.advice(message).bytes == Array(expected.replacing("LINK", with: link).utf8))
   }
 
+  @Test(arguments: [
+    ("execution abandon 0000000000A01", "/executions/0000000000A01/abandon"),
+    ("execution abandon", "/executions"), ("job history a/b", "/jobs/a%2Fb/versions"),
+    ("worker list", "/workers"), ("worker join-command", "/hosts"),
+  ])
+  func aCommandLinksToThePageOfItsSubject(_ command: String, _ path: String) {
+    let html = String(decoding: HTML.advice("run 'clusterctl \(command)'").bytes, as: UTF8.self)
+    #expect(html.hasPrefix("use <a href=\"\(path)\""))
+  }
+
   @Test func aConfirmationOmitsTheWarningsThatItsPageShows() {
     let warnings = WriteWarnings()
     warnings.add(["no server is set: run 'clusterctl notification setup'", "the queue is new"])

@@ -11,23 +11,42 @@ extension DisplayName {
 }
 
 extension HTML {
-  /// The console's equivalents of the commands that the node suggests.
-  private static let equivalents: [(command: String, label: String, target: Link)] = [
-    ("notification setup", "notification settings", .noticeSettings),
-    ("notification channel", "Channels page", .noticeChannels), ("pool", "Pools page", .pools),
-    ("calendar", "Calendars page", .calendars), ("event type", "Event types page", .eventTypes),
-    ("secret set", "Secrets page", .secrets), ("secret update", "Secrets page", .secrets),
-    ("host list", "Hosts page", .hosts), ("worker join-command", "Hosts page", .hosts),
-    ("host add", "Hosts page", .hosts), ("unfreeze", "Freezes page", .freezes),
-    ("access grant", "Access page", .access), ("incident", "Incidents page", .incidents),
-  ]
+  /// The console's equivalents of the commands that the node suggests. The first match applies.
+  ///
+  /// - Parameter name: the word after the command, such as the name of a job. It may be empty.
+  private static func equivalents(for name: String) -> [(command: String, label: String, target: Link)] {
+    let general: [(command: String, label: String, target: Link)] = [
+      ("notification setup", "notification settings", .noticeSettings),
+      ("notification channel", "Channels page", .noticeChannels),
+      ("notification", "Notifications page", .notices), ("pool", "Pools page", .pools),
+      ("calendar", "Calendars page", .calendars), ("event type", "Event types page", .eventTypes),
+      ("secret set", "Secrets page", .secrets), ("secret update", "Secrets page", .secrets),
+      ("secret list", "Secrets page", .secrets), ("secret key rotate", "Secrets page", .secrets),
+      ("host list", "Hosts page", .hosts), ("worker join-command", "Hosts page", .hosts),
+      ("host add", "Hosts page", .hosts), ("worker", "Workers page", .workers),
+      ("unfreeze", "Freezes page", .freezes), ("incident", "Incidents page", .incidents),
+      ("silence", "Silences page", .silences), ("queue list", "Queues page", .queues),
+      ("job list", "Jobs page", .jobs), ("job update", "Jobs page", .jobs),
+      ("module list", "Modules page", .modules), ("consumer list", "Consumers page", .consumers),
+      ("access grant", "Access page", .access), ("access revoke", "Access page", .access),
+      ("access tokens", "Access page", .access), ("access issuer", "Issuers page", Issuer.home),
+      ("execution", "Executions page", .executions),
+      ("cluster confirm-time", "Confirm time form", .cluster / "confirm-time"),
+    ]
+    guard !name.isEmpty else { return general }
+    return [
+      ("execution abandon", "Abandon form", .execution(name) / "abandon"),
+      ("job history", "Versions page", .job(name) / "versions"),
+    ] + general
+  }
 
   /// Renders a message with links in place of commands. They open another tab, so a form keeps its input.
   static func advice(_ message: String) -> HTML {
     var (html, rest) = (HTML(), message.startIndex)
     for match in message.matches(of: #/(run)?(?: 'clusterctl ([^']+)'|: clusterctl (.+))/#) {
       let command = match.2 ?? match.3 ?? ""
-      guard let page = equivalents.first(where: { command.hasPrefix($0.command) }) else { continue }
+      let pages = equivalents(for: String(command.split(separator: " ").dropFirst(2).first ?? ""))
+      guard let page = pages.first(where: { command.hasPrefix($0.command) }) else { continue }
       html += .text(message[rest..<match.range.lowerBound] + (match.1 == nil ? " " : "use "))
       html += #"<a href="\#(page.target)" target="_blank">the \#(page.label)</a>"#
       rest = match.range.upperBound
