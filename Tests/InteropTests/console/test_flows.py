@@ -124,7 +124,7 @@ class Flows(ConsoleTest):
         self.fill({"Name": "bounce"})
         self.add_step(name="start", command="echo start")
         self.fill_step(1, name="stop", command="echo stop", environment="DB_PASSWORD=s3cr3t9")
-        self.add_step(name="warm", command="echo warm")
+        self.add_step(name="warm", command="mysql -ps3cr3t9 café")
         order = self.main.locator(".step-order p")
         expect(order).to_have_text(["After stop", "After start"])
         self.fill_step(3, needs="stop")
@@ -140,6 +140,7 @@ class Flows(ConsoleTest):
         self.press("Create")
         steps = self.site.get("/jobs/bounce")["steps"]
         self.assertEqual([step.get("needs") for step in steps], [None, ["stop"], ["stop"]])
+        self.assertEqual(steps[2]["command"], "mysql -ps3cr3t9 café")
         self.assertEqual(self.page.evaluate("() => sessionStorage.length"), 0)
 
         self.press("Edit…")
@@ -150,6 +151,12 @@ class Flows(ConsoleTest):
         expect(self.main.locator(".step-card")).to_have_count(2)
         expect(self.card(1).get_by_label("Step command")).to_have_value("echo mine")
         self.press("Discard draft")
+        expect(self.card(1).get_by_label("Step command")).to_have_value("echo stop")
+
+        self.fill_step(1, command="echo mine")
+        self.press("Back")
+        self.page.context.clear_cookies(name="carillon-draft")
+        self.press("Edit…")
         expect(self.card(1).get_by_label("Step command")).to_have_value("echo stop")
 
     def test_a_hundred_steps_are_edited_without_javascript(self):
