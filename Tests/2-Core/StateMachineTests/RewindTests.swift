@@ -38,6 +38,18 @@ import Units
     #expect(started == [ready])
   }
 
+  @Test func aDateStaysEvenIfItWasRequestedAtAWholeMillisecond() throws {
+    var node = SingleNode()
+    let date = node.clock + .hours(1_000)
+    _ = node.job("a")
+    node.tick(after: .hours(720))
+    let dated = node.enqueue("a") { $0.notBeforeTime = date }
+    try node.rewind(by: .hours(720))
+    let slot = try #require(node.machine.executions.slot(of: dated ?? .none))
+    let start = node.machine.executions[slot].notBefore
+    #expect(start == date)
+  }
+
   @Test func scheduleContinuesAndSkipsOnlyTheTimesThatRan() throws {
     var node = SingleNode()
     _ = node.job("a")

@@ -204,10 +204,12 @@ extension LiveExecution {
   /// Corrects the times that were set when the execution was created.
   fileprivate mutating func correctLimits(_ rewind: Rewind) {
     // The record does not say whether the request had a duration or a date. A duration has whole
-    // milliseconds, so its end shares the microseconds of the entry's timestamp.
+    // milliseconds, so its end shares the microseconds of the entry's timestamp. So does one date in
+    // a thousand, but a date usually has whole seconds.
     let (created, isScheduled) = (created, schedule != .none)
     func shiftUnlessDate(_ time: inout Instant) {
-      if isScheduled || (time - created).microseconds % 1_000 == 0 { rewind.shift(&time) }
+      let unit: Int64 = time.microseconds % 1_000_000 == 0 ? 1_000_000 : 1_000
+      if isScheduled || (time - created).microseconds % unit == 0 { rewind.shift(&time) }
     }
     // A handler still receives the scheduled time for which its run was created.
     if !isScheduled || due == created { shiftUnlessDate(&due) }
