@@ -493,7 +493,10 @@ add(
     module("HistoryReader", ["Checkers", "Messages", "Units"]),
     tests(
       "SimulatorTests",
-      ["TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+      [
+        "TestKit", "HistoryReader", "Simulator", "Checkers", "Replica", "Raft", "StateMachine",
+        "Journal", "Units",
+      ]),
     program(
       "fuzz",
       [
@@ -503,7 +506,8 @@ add(
       ] + nio, folder: "Fuzz"),
     tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
     tests(
-      "CheckersTests", ["TestKit", "HistoryReader", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
+      "CheckersTests", ["TestKit", "HistoryReader", "Checkers", "Cron", "Messages", "Units"],
+      exclude: ["Cases"]),
     tests("FaultLabTests", ["TestKit", "FaultLab", "Checkers", "GRPC", "Units"] + nio),
   ])
 

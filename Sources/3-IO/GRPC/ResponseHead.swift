@@ -6,7 +6,6 @@ struct ResponseHead {
   var httpStatus = 0
   var metadata = HeaderBlock()
   var encoding = RequestHead.Encoding.identity
-  private var hasContentType = false
   private var isGRPC = false
   private var code: Status.Code?
   private var message = ""

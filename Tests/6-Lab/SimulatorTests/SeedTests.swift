@@ -1,7 +1,7 @@
 import Checkers
+import HistoryReader
 import StateMachine
 import TestKit
-import HistoryReader
 import Testing
 import Units
 

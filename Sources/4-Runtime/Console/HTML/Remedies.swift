@@ -14,7 +14,9 @@ extension HTML {
   /// The console's equivalents of the commands that the node suggests. The first match applies.
   ///
   /// - Parameter name: the word after the command, such as the name of a job. It may be empty.
-  private static func equivalents(for name: String) -> [(command: String, label: String, target: Link)] {
+  private static func equivalents(for name: String) -> [(
+    command: String, label: String, target: Link
+  )] {
     let general: [(command: String, label: String, target: Link)] = [
       ("notification setup", "notification settings", .noticeSettings),
       ("notification channel", "Channels page", .noticeChannels),

@@ -151,38 +151,14 @@ struct QueuePause: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name of the queue.", completion: Completion.queues) var queue: String
-  @Option(
-    name: .note,
-    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
-  var note = ""
+  @OptionGroup var pause: PauseOptions
   @OptionGroup var stop: PermanenceOption
-  @Option(
-    help: ArgumentHelp(
-      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
-      valueName: "time"))
-  var until: String?
-  @Option(
-    name: .customLong("for"),
-    help: ArgumentHelp(
-      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
-  var span: String?
-
-  func request(_ moments: MomentText) throws(Problem) -> PauseQueueRequest {
-    guard until == nil || span == nil else {
-      throw Problem("--until and --for cannot be used together", status: .usage)
-    }
-    var request = PauseQueueRequest(queue: queue, note: note, permanent: stop.permanent)
-    if let until { request.untilTime = try moments.read(until, "--until").local }
-    if let span {
-      request.untilTime = try moments.read(DurationText.read(span, "--for").exactText, "--for")
-        .local
-    }
-    return request
-  }
 
   func run(on cluster: Cluster) async throws {
     let paused: Queue = try await cluster.write(
-      Methods.QueueService.pauseQueue, try request(.local(.future)))
+      Methods.QueueService.pauseQueue,
+      PauseQueueRequest(
+        queue: queue, note: pause.note, untilTime: try pause.end(), permanent: stop.permanent))
     Printer(format: cluster.output).object(paused, name: paused.name) {
       ["queue \(paused.name) paused\(paused.pauseEndText)"]
     }

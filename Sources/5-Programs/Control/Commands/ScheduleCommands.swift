@@ -344,28 +344,15 @@ struct SchedulePause: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The schedule, as JOB/NAME, NAME or its ID.", completion: Completion.schedules)
   var schedule: String
-  @Option(
-    name: .note,
-    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
-  var note = ""
+  @OptionGroup var pause: PauseOptions
   @OptionGroup var stop: PermanenceOption
-  @Option(
-    help: ArgumentHelp(
-      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
-      valueName: "time"))
-  var until: String?
-  @Option(
-    name: .customLong("for"),
-    help: ArgumentHelp(
-      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
-  var span: String?
 
   func run(on cluster: Cluster) async throws {
     let paused: Schedule = try await cluster.write(
       Methods.ScheduleService.pauseSchedule,
       PauseScheduleRequest(
-        schedule: schedule, note: note,
-        untilTime: try MomentText.local(.future).end(until: until, for: span),
+        schedule: schedule, note: pause.note,
+        untilTime: try pause.end(),
         permanent: stop.permanent))
     Printer(format: cluster.output).object(paused, name: paused.id) {
       ["schedule \(paused.name) of \(paused.job) paused\(ScheduleText.end(of: paused.pause))"]

@@ -222,7 +222,7 @@ final class ClientLoads {
           node: index)
         caller.call(request) { bytes in
           guard let execution = try? Execution(decoding: bytes) else { return nil }
-          return .state(History.State(execution.state))
+          return .state(History.State(execution.state) ?? .pending)
         }
       }
     }
@@ -272,20 +272,4 @@ struct LabNames: Sendable {
   func consumer(_ mode: ConsumerObservation.Mode) -> String { "failover-\(run)-\(mode.rawValue)" }
 
   func register(_ index: Int) -> String { "failover-\(run)-register-\(index + 1)" }
-}
-
-extension History.State {
-  init(_ state: Execution.State) {
-    switch state {
-    case .blocked: self = .blocked
-    case .delayed: self = .delayed
-    case .running: self = .running
-    case .completed: self = .completed
-    case .failed: self = .failed
-    case .timeout: self = .timeout
-    case .cancelled: self = .cancelled
-    case .expired: self = .expired
-    case .pending, .unspecified, .unrecognized: self = .pending
-    }
-  }
 }

@@ -44,9 +44,6 @@ actor EventReader {
     stream?.cancel()
   }
 
-  /// Cancels the stream, so that a reader whose node is silent resumes at another one.
-  func reconnect() { stream?.cancel() }
-
   private func record(_ response: SubscribeResponse) {
     let now = System.now
     switch response.item {

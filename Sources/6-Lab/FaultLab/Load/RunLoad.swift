@@ -328,6 +328,6 @@ extension History.Final {
     }
     self.init(
       execution: RecordID(text: execution.id) ?? .none, marker: Marker.read(execution.payload),
-      state: History.State(execution.state), attempts: attempts)
+      state: History.State(execution.state) ?? .pending, attempts: attempts)
   }
 }

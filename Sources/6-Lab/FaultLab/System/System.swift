@@ -24,7 +24,6 @@ enum System {
   static var wallClock: Instant { WallClock.now }
 
   static var processID: Int32 { getpid() }
-  static var isRoot: Bool { geteuid() == 0 }
 
   static func variable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }

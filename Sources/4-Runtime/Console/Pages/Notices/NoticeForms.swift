@@ -29,7 +29,8 @@ enum NoticeForms {
       .text(
         "smtp_password_secret", \.smtpPasswordSecret, "smtp-password-secret",
         "SMTP password secret",
-        hint: "The secret in which the password is stored. Default: \(NoticeSettings.passwordSecret)."),
+        hint:
+          "The secret in which the password is stored. Default: \(NoticeSettings.passwordSecret)."),
       .list(
         "allowed_hosts", \.allowedHosts, "allow", "Allowed webhook hosts",
         hint: "HOST, HOST:PORT or *.DOMAIN. Separate entries with commas."),

@@ -79,26 +79,13 @@ struct ConsumerPause: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The name or ID of the consumer.", completion: Consumer.completion) var consumer:
     String
-  @Option(
-    name: .note,
-    help: ArgumentHelp("The reason for the pause, which other users will see.", valueName: "text"))
-  var note = ""
-  @Option(
-    help: .init(
-      "Resume automatically at this time, such as 06:00 (local time) or 2027-03-27T06:00:00Z.",
-      valueName: "time"))
-  var until: String?
-  @Option(
-    name: .customLong("for"),
-    help: ArgumentHelp(
-      "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
-  var span: String?
+  @OptionGroup var pause: PauseOptions
 
   func run(on cluster: Cluster) async throws {
-    let end = try MomentText.local(.future).end(until: until, for: span)
+    let end = try pause.end()
     let paused: Consumer = try await cluster.write(
       Methods.ConsumerService.pauseConsumer,
-      PauseConsumerRequest(consumer: consumer, note: note, untilTime: end))
+      PauseConsumerRequest(consumer: consumer, note: pause.note, untilTime: end))
     paused.report(
       end.map { "paused until \(TimeText.moment($0, now: TimeText.now()))" } ?? "paused",
       on: cluster)
