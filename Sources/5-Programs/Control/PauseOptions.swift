@@ -18,5 +18,7 @@ struct PauseOptions: ParsableArguments {
       "Resume automatically after this duration, such as 90m or 2h.", valueName: "duration"))
   var span: String?
 
-  func end() throws -> Instant? { try MomentText.local(.future).end(until: until, for: span) }
+  func end() throws -> Instant? {
+    try MomentText.local(.future).end(until: until, for: span?.filter { $0 != " " })
+  }
 }

@@ -77,5 +77,17 @@ public enum ConsumerObservation: Hashable, Sendable {
     /// The acknowledgement deadline, in log time.
     public var deadline: Instant
     public var isReplayed: Bool
+
+    package init(
+      offset: UInt64, marker: UInt64? = nil, token: UInt64, count: UInt64, deadline: Instant,
+      isReplayed: Bool
+    ) {
+      self.offset = offset
+      self.marker = marker
+      self.token = token
+      self.count = count
+      self.deadline = deadline
+      self.isReplayed = isReplayed
+    }
   }
 }
