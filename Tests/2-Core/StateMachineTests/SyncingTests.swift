@@ -124,6 +124,18 @@ import Units
     #expect(node.send(.updateJob, UpdateJobRequest(job: job, updateMask: ["secrets"])).isSuccess)
   }
 
+  @Test mutating func onlyAnAdminRequeuesAReplacedVersionBesideAnAdminOnlySecret() throws {
+    protect()
+    let old = try node.newExecution("ours")
+    node.cancel(old)
+    node.edit("ours", "handler") { $0.handler = "fixed.sh" }
+    let current = try node.newExecution("ours")
+    node.cancel(current)
+    #expect(node.requeueKeeping(old, by: "ops").reason == .permissionDenied)
+    #expect(node.requeueKeeping(current, by: "ops").isSuccess)
+    #expect(node.requeueKeeping(old).isSuccess)
+  }
+
   @Test mutating func onlyAnAdminChangesTheModuleOfAnAdminOnlySecret() {
     protect()
     let id = node.machine.modules.modules[0].id.text

@@ -14,7 +14,7 @@ extension RevisionRefusal {
     case .notPermitted:
       """
       version \(version) of job '\(job)' runs different code than the current version, so running it \
-      needs the permission to change that code: requeue without keep_definition, or ask an operator \
+      needs the permission to change that code: requeue without keep_definition, or ask somebody \
       who has that permission
       """
     }

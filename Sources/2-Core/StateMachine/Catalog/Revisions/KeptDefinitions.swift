@@ -158,6 +158,9 @@ extension StateMachine {
     }
     let rights = access.rights(of: principal)
     return targets.allSatisfy { rights.has(.operator, over: $0) }
+      && adminOnlyItems(in: [definition.module, current.module]).allSatisfy {
+        rights.has(.admin, over: $0.target)
+      }
   }
 
   /// Fixes a new execution to an earlier version, which returns to memory until the execution ends.

@@ -9,15 +9,18 @@ extension StateMachine {
     switch kind {
     case .createJob, .updateJob, .rollbackJob, .applyJobs, .applyModule, .createSchedule,
       .updateSchedule, .deleteSchedule, .renameJob:
-      let reserved = Set(
-        secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
-      return scope.items.map(\.target.module).filter(reserved.contains).map {
-        CommandScope.Item(
-          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false,
-          role: .admin,
-          rule: .adminOnlyModule)
-      }
-    default: return []
+      adminOnlyItems(in: scope.items.map(\.target.module))
+    default: []
+    }
+  }
+
+  func adminOnlyItems(in modules: [String]) -> [CommandScope.Item] {
+    let reserved = Set(
+      secrets.resources.all.filter(\.definition.adminOnly).flatMap(\.definition.modules))
+    return modules.filter(reserved.contains).map {
+      CommandScope.Item(
+        kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false, role: .admin,
+        rule: .adminOnlyModule)
     }
   }
 
