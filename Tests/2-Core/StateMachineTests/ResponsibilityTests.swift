@@ -158,6 +158,26 @@ import Units
     #expect(reasons == [.permissionDenied, nil])
   }
 
+  @Test mutating func onlyAnAdminReplacesASuspendedJobWithAWeakerApprovalRule() {
+    var early = SingleNode.module("early", job: "f")
+    early.enable = false
+    #expect(node.send(.applyModule, early).isSuccess)
+    node.applyJob(#""handler":"f.sh","approval":{"by":"admin"}"#)
+    #expect(node.send(.applyModule, SingleNode.module("m", job: "g"), principal: "bob").isSuccess)
+    var job = Job(name: "f", command: "pay")
+    let requests: [(CommandKind, any WireMessage)] = [
+      (.createJob, CreateJobRequest(job: job)), (.applyJobs, ApplyJobsRequest(jobs: [job])),
+      (.applyModule, SingleNode.module("other", job: "f")),
+      (.enableModule, EnableModuleRequest(module: "early")),
+    ]
+    for (kind, request) in requests {
+      let outcome = node.apply([Command(kind, request, by: "bob")])[0]
+      #expect(outcome.reason == .permissionDenied, "\(kind)")
+    }
+    job.approval = Approval(by: .admin)
+    #expect(node.send(.createJob, CreateJobRequest(job: job), principal: "bob").isSuccess)
+  }
+
   @Test mutating func onlyThoseWhoSeeRunsLearnTheAddressesOfOthers() {
     node.grant("wanda", .worker)
     let (user, address) = ("user:company/u1", "pat@example.org")

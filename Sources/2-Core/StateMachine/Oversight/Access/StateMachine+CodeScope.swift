@@ -30,9 +30,12 @@ extension StateMachine {
     guard version.follows(.rightsFollowWork) else { return [] }
     let old = modules.index(ofName: module).map { modules.modules[$0] } ?? ModuleState()
     return declared.flatMap { new -> [CommandScope.Item] in
-      guard let slot = jobs.slot(named: new.name), jobs[job: slot].isDeclared(by: old.id),
-        requestRules(of: slot)?.approval != nil
-      else { return [] }
+      guard let slot = jobs.slot(named: new.name), requestRules(of: slot)?.approval != nil else {
+        return []
+      }
+      guard jobs[job: slot].isDeclared(by: old.id) else {
+        return approvalItems(from: replacedJob(named: new.name), to: new.message)
+      }
       let current = jobs[version: jobs[job: slot].current].definition
       let merged = lastDeclaration(of: slot, in: old).map {
         new.deployed(over: current, since: $0.definition, at: version)
@@ -41,11 +44,17 @@ extension StateMachine {
     }
   }
 
+  /// Returns the suspended job that a new job would replace, also in the flows that run it.
+  private func replacedJob(named name: String) -> Job? {
+    guard version.follows(.rightsFollowWork), let slot = jobs.slot(named: name) else { return nil }
+    return jobs[job: slot].isHidden ? Rendering.jobSource(self, slot) : nil
+  }
+
   /// Returns the modules that the caller must be allowed to apply. A job that moves between modules
   /// has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard version.follows(.codeNeedsRights) else { return [] }
-    let approval = approvalItems(from: old, to: new)
+    let approval = approvalItems(from: old ?? replacedJob(named: new.name), to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
     let change = CodeChange(old: old, new: new, protectsParameters: version.follows(.parameters))

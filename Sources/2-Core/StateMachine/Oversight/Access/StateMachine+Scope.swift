@@ -189,8 +189,10 @@ extension StateMachine {
         subject: "\(manifest.name) version=\(manifest.release)")
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module
-      let declared = modules.index(nameOrID: name).map { modules.modules[$0].definitions } ?? []
-      return scope(module: name, and: declared.flatMap { replacing($0.name) })
+      let module = modules.index(nameOrID: name).map { modules.modules[$0] } ?? ModuleState()
+      let foreign = module.definitions.filter { target(ofJob: $0.name).module != module.name }
+      return scope(module: name, and: module.definitions.flatMap { replacing($0.name) })
+        .adding(approvalItems(deploying: foreign, in: module.name))
     case .disableModule: return scope(module: try read(DisableModuleRequest.self).module)
     case .deleteModule: return scope(module: try read(DeleteModuleRequest.self).module)
 
