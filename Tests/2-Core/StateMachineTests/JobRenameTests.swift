@@ -219,6 +219,19 @@ extension SingleNode {
     #expect(node.commandRun(by: foreign) == "secret")
   }
 
+  @Test(arguments: [
+    ("git", "", "", false), ("", "git", "", false), ("git", "app", "", true), ("", "", "i=2", true),
+  ])
+  mutating func oldNameIsFreeOnlyForAnotherOwnerOrImportedLine(
+    _ owner: String, _ applier: String, _ importRecord: String, _ isFree: Bool
+  ) {
+    var job = Job(name: "a").running("v1")
+    node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: owner))
+    #expect(node.obstacle() == nil)
+    job.importRecord = importRecord
+    #expect(node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: applier)).isSuccess == isFree)
+  }
+
   @Test mutating func namesInManifestsDoNotChange() {
     node.applyJob(#""steps":[{"name":"a"}]"#)
     #expect(node.obstacle() == .manifest)

@@ -68,3 +68,19 @@ class JobUnits(unittest.TestCase):
                 versions.append(expected[0])
             self.assertEqual(json.loads(ctl("export"))["jobs"], expected, f"step {step}: {action}")
         self.assertEqual(int(json.loads(ctl("get", "a", "-o", "json"))["version"]), len(versions))
+
+    def test_a_file_reuses_the_old_name_of_a_job_that_awaits_approval(self):
+        cluster = self.enterContext(Cluster(1)).start()
+        flags = "--env", "STAGE=production", "--param", "n:integer=1", "--approval", "admin"
+        cluster.ctl("job", "create", "first", "--command", "true", *flags)
+        cluster.ctl("run", "first")
+        cluster.ctl("job", "rename", "first", "second")
+        jobs = [{"name": "first", "command": "true"}]
+        cluster.ctl("job", "apply", "-f", "-", stdin=json.dumps(jobs), statuses=[65])
+        jobs += json.loads(cluster.ctl("job", "export"))["jobs"]
+        cluster.ctl("job", "apply", "-f", "-", stdin=json.dumps(jobs))
+        self.assertEqual(sorted(cluster.ctl("job", "list", "-o", "name").split()), ["first", "second"])
+        self.assertIn("STAGE=production", cluster.ctl("execution", "approvals"))
+        invalid = "run", "second", "--payload", "{}", "--content-type", "text/plain"
+        refused = cluster.run(cluster.programs / "clusterctl", *invalid, statuses=[65])
+        self.assertIn("job 'second'", refused.stderr)

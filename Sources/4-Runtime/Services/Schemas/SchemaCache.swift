@@ -31,7 +31,7 @@ final class SchemaCache {
     let known = entries[stamp.job]
     if let known, known.number == stamp.number { return (known.schema, known.steps) }
     let schema = node.readMachine { $0.payloadSchema(ofJob: stamp.job) }.map { found in
-      known?.schema.flatMap { $0.source == found.schema ? $0 : nil }
+      known?.schema.flatMap { $0.source == found.schema && $0.name == found.job ? $0 : nil }
         ?? PayloadSchema(job: found.job, source: found.schema)
     }
     let steps = node.readMachine { $0.jobSteps(ofJob: stamp.job) } ?? []

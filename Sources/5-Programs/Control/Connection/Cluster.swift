@@ -216,7 +216,7 @@ extension Problem {
         : "",
       status: status)
     field = failure.violations.first?.field ?? ""
-    filterPosition = failure.filterPosition
+    (filterPosition, renamedTo) = (failure.filterPosition, entry("renamed_to"))
     if failure.reason == .notFound, entry("kind") == "job" { unknownJob = entry("name") }
     isTransient =
       refusal?.isLasting != true && (error.status.code == .unavailable || !error.isFromServer)

@@ -101,6 +101,13 @@ struct JobSetApplier {
     do {
       return try await cluster.write(Methods.JobService.applyJobs, request)
     } catch let problem as Problem {
+      // The cluster frees an old name only if the request also has the renamed job, changed or not.
+      if let renamed = plans.first(where: { $0.job.name == problem.renamedTo }) {
+        var both = request
+        both.jobs.append(renamed.statedJob)
+        both.schedules += renamed.statedSchedules
+        return try await send(both, batch + [renamed])
+      }
       let schedules = batch.flatMap(\.steps).filter { $0.change.action != .deleted }.map(\.source)
       for (list, sources) in [("jobs", batch.map(\.source)), ("schedules", schedules)] {
         for (index, source) in sources.enumerated()

@@ -14,6 +14,8 @@ package struct Problem: Error, Hashable {
   var filterPosition: Int?
   /// The name of the job that does not exist, if that is the error.
   var unknownJob: String?
+  /// The new name of a job, if an apply was rejected for using its old name.
+  var renamedTo: String?
   /// Whether a retry may succeed, at another node or a moment later.
   var isTransient = false
 

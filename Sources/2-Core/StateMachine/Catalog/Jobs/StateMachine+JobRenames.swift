@@ -78,14 +78,16 @@ extension StateMachine {
 
   /// Rejects a set that would create a renamed job again, and thereby prune it or run its work twice.
   func checkFormerNames(in request: ApplyJobsRequest, for principal: String) throws(Refusal) {
-    for name in request.jobs.map(\.name) where jobs.slot(named: name) == nil {
-      for slot in jobs.directory.renamed.jobs(formerlyNamed: name).compactMap(jobs.slot(of:)) {
+    for new in request.jobs where jobs.slot(named: new.name) == nil {
+      for slot in jobs.directory.renamed.jobs(formerlyNamed: new.name).compactMap(jobs.slot(of:)) {
         let job = jobs[job: slot]
-        guard job.isEditable, job.owner == request.owner,
+        // An import finds its jobs by their records, so another record means another job.
+        guard ["", jobs[version: job.current].definition.message.importRecord].contains(new.importRecord),
+          job.isEditable, job.owner == request.owner || job.owner.isEmpty || request.owner.isEmpty,
           !request.jobs.contains(where: { $0.name == job.name })
         else { continue }
         let isShown = visibility(for: principal).shows(job: job.id)
-        throw .rename(.outdatedSet, job: name, subject: isShown ? job.name : "")
+        throw .rename(.outdatedSet, job: new.name, subject: isShown ? job.name : "")
       }
     }
   }

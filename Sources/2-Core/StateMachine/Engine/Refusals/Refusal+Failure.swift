@@ -141,6 +141,7 @@ extension Refusal {
     case .exists(_, _, let id), .keptWhileLive(_, let id): [Failure.Entry("id", id.text)]
     case .versionMismatch(_, _, let has, let expected):
       [Failure.Entry("version", "\(has)"), Failure.Entry("expected", "\(expected)")]
+    case .rename(.outdatedSet, _, let name): [Failure.Entry("renamed_to", name)]
     case .zonesChanged(let inForce, _): [Failure.Entry("hash", inForce.description)]
     case .jobHasLiveExecutions(_, let live): [Failure.Entry("live", "\(live)")]
     case .executionEnded(let id), .duplicateExecution(let id):

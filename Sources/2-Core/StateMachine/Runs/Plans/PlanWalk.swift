@@ -129,7 +129,8 @@ struct PlanWalk {
     let (live, facts) = (part.execution, facts(of: part.execution.version, machine))
     let definition = machine.jobs[version: live.version].definition
     var row = row
-    (row.job, row.jobVersion) = (definition.name, machine.jobs[version: live.version].number)
+    row.job = machine.jobs[job: live.job].name
+    row.jobVersion = machine.jobs[version: live.version].number
     (row.command, row.handler, row.user) = (facts.command, definition.handler, facts.user)
     if part.options.isCommandStep {
       let step = definition.steps.first { $0.name == part.options.step } ?? FlowStep()
