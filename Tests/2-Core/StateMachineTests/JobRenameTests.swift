@@ -149,6 +149,8 @@ extension SingleNode {
   @Test(arguments: [
     ("key = a", false), ("source = b", false), (#"payload.job = "a""#, false),
     (#"key = "a/default""#, false), ("key = a OR key = b", true),
+    ("key:* AND key != a", false), ("key = a AND NOT key = b", false), ("key != a AND key != b", true),
+    ("(key = a AND payload.n = 1) OR key = b", false), ("key = a OR key = b AND payload.n = 1", true),
   ])
   mutating func consumerFollowsUnlessItsFilterHasOneName(_ predicate: String, _ follows: Bool)
     throws

@@ -86,22 +86,22 @@ public struct EventMatcher: Sendable, Hashable {
     return predicate.matches(event, work: &work)
   }
 
-  /// Returns whether the filter mentions only one of two job names in the fields that name a job.
+  /// Returns whether the filter may treat two job names differently in the fields that name a job.
   func separates(_ old: String, _ new: String) -> Bool {
-    var terms = predicate.terms.filter { ["key", "source"].contains($0.field) }.map {
-      ($0.op, Bytes($0.text.utf8))
-    }
-    terms += [(.equal, Bytes(filter.key.utf8)), (.equal, Bytes(filter.source.utf8))]
-    for term in predicate.payloadPaths.nodes.flatMap(\.terms)
-    where term.path == [.key(Bytes("job".utf8))] {
-      terms.append((term.op, term.text))
-    }
-    let jobs = terms.map { op, text in
+    func onlyName(in text: Bytes, _ op: Filter.Operator = .equal) -> String? {
       // The key of a schedule's event is JOB/SCHEDULE.
       let name = String(decoding: text.prefix { $0 != UInt8(ascii: "/") }, as: UTF8.self)
-      return op == .has ? "*\(name)*" : name
+      let found = [old, new].filter { Glob.matches(op == .has ? "*\(name)*" : name, $0) }
+      return found.count == 1 ? found[0] : nil
     }
-    return jobs.contains { Glob.matches($0, old) } != jobs.contains { Glob.matches($0, new) }
+    let ofJob = predicate.payloadPaths.nodes.flatMap(\.terms).filter { $0.path == [.key(Bytes("job".utf8))] }
+    func holds(_ term: Filter.Term, for name: String) -> Bool? {
+      let own: Bytes = ["key", "source"].contains(term.field) ? Bytes(term.text.utf8) : []
+      let text = ofJob.first { $0.bit == term.payloadBit }?.text ?? own
+      return onlyName(in: text, term.op).map { ($0 == name) != (term.op == .notEqual) }
+    }
+    return [filter.key, filter.source].contains { onlyName(in: Bytes($0.utf8)) != nil }
+      || predicate.remainder { holds($0, for: old) } != predicate.remainder { holds($0, for: new) }
   }
 
   func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }

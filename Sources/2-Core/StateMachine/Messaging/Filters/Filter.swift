@@ -138,9 +138,24 @@ struct Filter: Sendable, Hashable {
 
   /// Returns whether a record matches, or nil if the result depends on unknown values.
   func verdict(_ value: (Term) -> Value) -> Bool? { expression.verdict(value) }
+
+  /// Returns the condition that is left when the results of some comparisons are known.
+  func remainder(_ holds: (Term) -> Bool?) -> Expression { expression.remainder(holds) }
 }
 
 extension Filter.Expression {
+  fileprivate func remainder(_ holds: (Filter.Term) -> Bool?) -> Self {
+    if let known = verdict({ holds($0).map(Filter.Value.decided) ?? .unknown }) {
+      return known ? .all([]) : .any([])
+    }
+    switch self {
+    case .term: return self
+    case .not(let inner): return .not(inner.remainder(holds))
+    case .all(let parts): return .all(parts.map { $0.remainder(holds) }.filter { $0 != .all([]) })
+    case .any(let parts): return .any(parts.map { $0.remainder(holds) }.filter { $0 != .any([]) })
+    }
+  }
+
   fileprivate func verdict(_ value: (Filter.Term) -> Filter.Value) -> Bool? {
     switch self {
     case .term(let term): return term.holds(for: value(term)).map { $0 != term.isNegated }
