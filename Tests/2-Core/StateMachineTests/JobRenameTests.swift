@@ -234,6 +234,22 @@ extension SingleNode {
     #expect(node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: applier)).isSuccess == isFree)
   }
 
+  @Test mutating func restoredStepFollowsARenameThatHappenedWhileItWasRemoved() throws {
+    node.stepJob("f", ["a job"])
+    let run = try node.runCommands(of: "f")
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "s", command: "s")] }
+    #expect(node.obstacle() == nil)
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "a")] }
+    node.requeueKeeping(run)
+    #expect(try node.drainCommands() == ["v1"])
+    for (version, command) in [(UInt64(1), "v1"), (3, "other")] {
+      #expect(node.rollBack("f", to: version).isSuccess)
+      _ = node.enqueue("f")
+      #expect(try node.drainCommands() == [command])
+    }
+  }
+
   @Test mutating func namesInManifestsDoNotChange() {
     node.applyJob(#""steps":[{"name":"a"}]"#)
     #expect(node.obstacle() == .manifest)

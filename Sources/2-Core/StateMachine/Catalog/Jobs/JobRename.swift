@@ -13,7 +13,8 @@ struct JobRename: Hashable, Sendable {
 
 extension JobDefinition {
   /// Returns the definition of version `number` with the names that were changed after that version.
-  func following(_ renames: [JobRename], after number: UInt64) -> JobDefinition {
+  /// - Parameter others: new names for the steps that `renames` leave unchanged.
+  func following(_ renames: [JobRename], after number: UInt64, or others: (String) -> String? = { _ in nil }) -> JobDefinition {
     var result = self
     for rename in renames where rename.version > number {
       var job = result.message
@@ -21,6 +22,13 @@ extension JobDefinition {
       for (index, step) in job.steps.enumerated() where step.runsJob && step.jobName == rename.old {
         job.steps[index].job = rename.new == step.name ? "" : rename.new
       }
+      result.resource = job.encoded()
+    }
+    // The ids of a module job's runs do not show when its version was defined.
+    for (index, step) in message.steps.enumerated() where module.isEmpty && step.runsJob {
+      guard let name = others(step.jobName), result.message.steps[index] == step else { continue }
+      var job = result.message
+      job.steps[index].job = name == step.name ? "" : name
       result.resource = job.encoded()
     }
     return result
@@ -55,6 +63,12 @@ struct RenamedJobs: Sendable {
 
   func current(_ name: String, in record: RecordID) -> String {
     job(named: name, in: record).flatMap { latest[$0]?.new } ?? name
+  }
+
+  /// Returns the current name of the first job that gave up `name` after a record was created.
+  func successor(of name: String, since record: RecordID) -> String? {
+    let later = former[name, default: []].filter { $0.records.upperBound >= record }
+    return later.min { $0.records.upperBound < $1.records.upperBound }.flatMap { latest[$0.job]?.new }
   }
 
   /// Returns the archived members of a run with the current names of their jobs.

@@ -131,7 +131,9 @@ extension StateMachine {
       return nil
     }
     let known = (jobs.version(number, of: job) ?? same).map { jobs[version: $0].definition }
-    let stored = options.definitions[id, number]?.following(jobs[job: job].renames, after: number)
+    let stored = options.definitions[id, number]?.following(jobs[job: job].renames, after: number) {
+      jobs.directory.renamed.successor(of: $0, since: command.sources[index].execution)
+    }
     guard let definition = known ?? stored else { throw gone }
     let name = jobs[job: job].name
     guard mayRun(definition, of: job, principal) else {

@@ -89,6 +89,7 @@ extension StateMachine {
       [
         .get(RevisionRecord.key(job.id, number)),
         RevisionRecord.scan(job.id, number..<UInt64.max, limit: 100),
+        .get(VersionUse.start.key(job.id, number)),
       ],
       QueryRun { found in
         let known = RevisionRecord(found[0].first) ?? job.unrecorded.first { $0.number == number }
@@ -100,8 +101,9 @@ extension StateMachine {
           revision.prepareSchedules(current: current, later: later)
         }
         let original = revision.message
+        let start = VersionUse.start.bound(in: found[2]) ?? RecordID(.max)
         revision.snapshot.definition = revision.snapshot.definition.following(
-          renames, after: number)
+          renames, after: number, or: { visibility.renamed.successor(of: $0, since: start) })
         return .answer(answer(revision, original, current))
       })
   }
