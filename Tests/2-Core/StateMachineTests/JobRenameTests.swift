@@ -149,8 +149,10 @@ extension SingleNode {
   @Test(arguments: [
     ("key = a", false), ("source = b", false), (#"payload.job = "a""#, false),
     (#"key = "a/default""#, false), ("key = a OR key = b", true),
-    ("key:* AND key != a", false), ("key = a AND NOT key = b", false), ("key != a AND key != b", true),
-    ("(key = a AND payload.n = 1) OR key = b", false), ("key = a OR key = b AND payload.n = 1", true),
+    ("key:* AND key != a", false), ("key = a AND NOT key = b", false),
+    ("key != a AND key != b", true),
+    ("(key = a AND payload.n = 1) OR key = b", false),
+    ("key = a OR key = b AND payload.n = 1", true),
   ])
   mutating func consumerFollowsUnlessItsFilterHasOneName(_ predicate: String, _ follows: Bool)
     throws
@@ -231,7 +233,8 @@ extension SingleNode {
     node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: owner))
     #expect(node.obstacle() == nil)
     job.importRecord = importRecord
-    #expect(node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: applier)).isSuccess == isFree)
+    #expect(
+      node.send(.applyJobs, ApplyJobsRequest(jobs: [job], owner: applier)).isSuccess == isFree)
   }
 
   @Test mutating func restoredStepFollowsARenameThatHappenedWhileItWasRemoved() throws {

@@ -14,7 +14,9 @@ struct JobRename: Hashable, Sendable {
 extension JobDefinition {
   /// Returns the definition of version `number` with the names that were changed after that version.
   /// - Parameter others: new names for the steps that `renames` leave unchanged.
-  func following(_ renames: [JobRename], after number: UInt64, or others: (String) -> String? = { _ in nil }) -> JobDefinition {
+  func following(
+    _ renames: [JobRename], after number: UInt64, or others: (String) -> String? = { _ in nil }
+  ) -> JobDefinition {
     var result = self
     for rename in renames where rename.version > number {
       var job = result.message
@@ -68,7 +70,9 @@ struct RenamedJobs: Sendable {
   /// Returns the current name of the first job that gave up `name` after a record was created.
   func successor(of name: String, since record: RecordID) -> String? {
     let later = former[name, default: []].filter { $0.records.upperBound >= record }
-    return later.min { $0.records.upperBound < $1.records.upperBound }.flatMap { latest[$0.job]?.new }
+    return later.min { $0.records.upperBound < $1.records.upperBound }.flatMap {
+      latest[$0.job]?.new
+    }
   }
 
   /// Returns the archived members of a run with the current names of their jobs.

@@ -82,7 +82,9 @@ extension StateMachine {
       for slot in jobs.directory.renamed.jobs(formerlyNamed: new.name).compactMap(jobs.slot(of:)) {
         let job = jobs[job: slot]
         // An import finds its jobs by their records, so another record means another job.
-        guard ["", jobs[version: job.current].definition.message.importRecord].contains(new.importRecord),
+        guard
+          ["", jobs[version: job.current].definition.message.importRecord].contains(
+            new.importRecord),
           job.isEditable, job.owner == request.owner || job.owner.isEmpty || request.owner.isEmpty,
           !request.jobs.contains(where: { $0.name == job.name })
         else { continue }

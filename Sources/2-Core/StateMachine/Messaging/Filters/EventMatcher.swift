@@ -94,7 +94,9 @@ public struct EventMatcher: Sendable, Hashable {
       let found = [old, new].filter { Glob.matches(op == .has ? "*\(name)*" : name, $0) }
       return found.count == 1 ? found[0] : nil
     }
-    let ofJob = predicate.payloadPaths.nodes.flatMap(\.terms).filter { $0.path == [.key(Bytes("job".utf8))] }
+    let ofJob = predicate.payloadPaths.nodes.flatMap(\.terms).filter {
+      $0.path == [.key(Bytes("job".utf8))]
+    }
     func holds(_ term: Filter.Term, for name: String) -> Bool? {
       let own: Bytes = ["key", "source"].contains(term.field) ? Bytes(term.text.utf8) : []
       let text = ofJob.first { $0.bit == term.payloadBit }?.text ?? own
