@@ -1,3 +1,4 @@
+import StateMachine
 import Units
 
 /// Builds the names of jobs and sets.
@@ -34,10 +35,7 @@ enum JobName {
     return String(name[..<mark])
   }
 
-  static func hash(_ text: String) -> String {
-    let digits = String(ContentHash(of: Bytes(text.utf8)).words.a, radix: 16)
-    return String(repeating: "0", count: 8 - digits.count) + digits
-  }
+  static func hash(_ text: String) -> String { JobDefinition.importHash(text) }
 
   static func slug(_ text: String, keeping marks: String = "") -> String {
     let words = text.unicodeScalars.drop { !$0.isLetter && !$0.isDigit }.split {

@@ -253,6 +253,14 @@ extension SingleNode {
     }
   }
 
+  @Test(arguments: [("a", "b"), ("original", "original")])
+  mutating func importRecordFollowsUnlessItWasCopied(_ before: String, _ after: String) {
+    let records = [before, after].map { "@job=\(JobDefinition.importHash($0)) zone=1" }
+    node.revise("a", "import_record") { $0.importRecord = records[0] }
+    #expect(node.obstacle() == nil)
+    #expect(node.shownJob("b")?.importRecord == records[1])
+  }
+
   @Test mutating func namesInManifestsDoNotChange() {
     node.applyJob(#""steps":[{"name":"a"}]"#)
     #expect(node.obstacle() == .manifest)

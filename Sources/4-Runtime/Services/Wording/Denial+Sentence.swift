@@ -77,7 +77,8 @@ extension Denial {
     case "DeleteModule": "deleting a module"
     case "ApplyJobs" where role != .admin: "applying jobs"
     case "ApplyJobs" where role == .admin, "UpdateJob" where role == .admin,
-      "RollbackJob" where role == .admin, "ApplyModule" where role == .admin:
+      "RollbackJob" where role == .admin, "ApplyModule" where role == .admin,
+      "CreateJob" where role == .admin, "EnableModule" where role == .admin:
       "removing or weakening the approval rule of job '\(name.prefix(80))'"
     case "ApproveExecution", "RefuseExecution": "approving or rejecting this execution"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running a job"

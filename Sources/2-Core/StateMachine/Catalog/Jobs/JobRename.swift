@@ -17,23 +17,28 @@ extension JobDefinition {
   func following(
     _ renames: [JobRename], after number: UInt64, or others: (String) -> String? = { _ in nil }
   ) -> JobDefinition {
-    var result = self
-    for rename in renames where rename.version > number {
-      var job = result.message
-      if rename.id != .none { (result.name, job.name) = (rename.new, rename.new) }
-      for (index, step) in job.steps.enumerated() where step.runsJob && step.jobName == rename.old {
-        job.steps[index].job = rename.new == step.name ? "" : rename.new
-      }
-      result.resource = job.encoded()
+    var (result, job, later) = (self, message, renames.filter { $0.version > number })
+    for rename in later where rename.id != .none {
+      (result.name, job.name) = (rename.new, rename.new)
+      // An import ignores a record with another job's name, and would take the job for a copy.
+      let marks = [rename.old, rename.new].map { Bytes("@job=\(Self.importHash($0))".utf8) }
+      let record = Bytes(job.importRecord.utf8).replacing(marks[0], with: marks[1])
+      job.importRecord = String(decoding: record, as: UTF8.self)
     }
-    // The ids of a module job's runs do not show when its version was defined.
-    for (index, step) in message.steps.enumerated() where module.isEmpty && step.runsJob {
-      guard let name = others(step.jobName), result.message.steps[index] == step else { continue }
-      var job = result.message
-      job.steps[index].job = name == step.name ? "" : name
-      result.resource = job.encoded()
+    for (index, step) in job.steps.enumerated() where step.runsJob {
+      var name = later.reduce(step.jobName) { $0 == $1.old ? $1.new : $0 }
+      // The ids of a module job's runs do not show when its version was defined.
+      if name == step.jobName, module.isEmpty { name = others(name) ?? name }
+      if name != step.jobName { job.steps[index].job = name == step.name ? "" : name }
     }
+    if job != message { result.resource = job.encoded() }
     return result
+  }
+
+  /// Returns the short hash that stands for a text in `Job.import_record`.
+  package static func importHash(_ text: String) -> String {
+    let digits = String(ContentHash(of: Bytes(text.utf8)).words.a, radix: 16)
+    return String(repeating: "0", count: 8 - digits.count) + digits
   }
 
   func hasStep(running job: String) -> Bool { steps.contains { $0.runsJob && $0.jobName == job } }
@@ -69,10 +74,8 @@ struct RenamedJobs: Sendable {
 
   /// Returns the current name of the first job that gave up `name` after a record was created.
   func successor(of name: String, since record: RecordID) -> String? {
-    let later = former[name, default: []].filter { $0.records.upperBound >= record }
-    return later.min { $0.records.upperBound < $1.records.upperBound }.flatMap {
-      latest[$0.job]?.new
-    }
+    let ends = former[name, default: []].map { (id: $0.records.upperBound, job: $0.job) }
+    return ends.filter { $0.id >= record }.min { $0.id < $1.id }.flatMap { latest[$0.job]?.new }
   }
 
   /// Returns the archived members of a run with the current names of their jobs.

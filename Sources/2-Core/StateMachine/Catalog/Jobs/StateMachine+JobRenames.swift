@@ -68,24 +68,19 @@ extension StateMachine {
     let changed = jobs.slot(nameOrID: name).map { [$0] + flowJobs(running: own.target.name) } ?? []
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
     return CommandScope([own]).adding(
-      changed.map {
-        CommandScope.Item(
-          kind: .job, name: "", target: jobs.directory.target(of: jobs[job: $0].id),
-          isLookedUp: false,
-          role: synced.contains(jobs[job: $0].owner) ? .admin : nil)
-      })
+      changed.map { unnamedItem(of: $0, role: synced.contains(jobs[job: $0].owner) ? .admin : nil) }
+    )
   }
 
   /// Rejects a set that would create a renamed job again, and thereby prune it or run its work twice.
   func checkFormerNames(in request: ApplyJobsRequest, for principal: String) throws(Refusal) {
     for new in request.jobs where jobs.slot(named: new.name) == nil {
+      // An import finds renamed jobs by their records, so the jobs that it creates are new.
+      guard new.importRecord.isEmpty || request.withSchedules else { continue }
       for slot in jobs.directory.renamed.jobs(formerlyNamed: new.name).compactMap(jobs.slot(of:)) {
         let job = jobs[job: slot]
-        // An import finds its jobs by their records, so another record means another job.
-        guard
-          ["", jobs[version: job.current].definition.message.importRecord].contains(
-            new.importRecord),
-          job.isEditable, job.owner == request.owner || job.owner.isEmpty || request.owner.isEmpty,
+        guard job.isEditable,
+          job.owner == request.owner || [job.owner, request.owner].contains(""),
           !request.jobs.contains(where: { $0.name == job.name })
         else { continue }
         let isShown = visibility(for: principal).shows(job: job.id)

@@ -159,10 +159,9 @@ extension StateMachine {
       targets.append(AccessTarget(module: definition.module))
     }
     let rights = access.rights(of: principal)
+    let reserved = adminOnlyItems(in: [definition.module, current.module])
     return targets.allSatisfy { rights.has(.operator, over: $0) }
-      && adminOnlyItems(in: [definition.module, current.module]).allSatisfy {
-        rights.has(.admin, over: $0.target)
-      }
+      && reserved.allSatisfy { rights.has(.admin, over: $0.target) }
   }
 
   /// Fixes a new execution to an earlier version, which returns to memory until the execution ends.

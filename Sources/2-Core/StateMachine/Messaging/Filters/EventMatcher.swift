@@ -94,16 +94,16 @@ public struct EventMatcher: Sendable, Hashable {
       let found = [old, new].filter { Glob.matches(op == .has ? "*\(name)*" : name, $0) }
       return found.count == 1 ? found[0] : nil
     }
-    let ofJob = predicate.payloadPaths.nodes.flatMap(\.terms).filter {
-      $0.path == [.key(Bytes("job".utf8))]
-    }
+    let path = [PayloadTerm.Step.key(Bytes("job".utf8))]
+    let ofJob = predicate.payloadPaths.nodes.flatMap(\.terms).filter { $0.path == path }
     func holds(_ term: Filter.Term, for name: String) -> Bool? {
       let own: Bytes = ["key", "source"].contains(term.field) ? Bytes(term.text.utf8) : []
       let text = ofJob.first { $0.bit == term.payloadBit }?.text ?? own
       return onlyName(in: text, term.op).map { ($0 == name) != (term.op == .notEqual) }
     }
-    return [filter.key, filter.source].contains { onlyName(in: Bytes($0.utf8)) != nil }
-      || predicate.remainder { holds($0, for: old) } != predicate.remainder { holds($0, for: new) }
+    let left = [old, new].map { name in predicate.expression.remainder { holds($0, for: name) } }
+    let origins = [filter.key, filter.source].compactMap { onlyName(in: Bytes($0.utf8)) }
+    return left[0] != left[1] || !origins.isEmpty
   }
 
   func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }

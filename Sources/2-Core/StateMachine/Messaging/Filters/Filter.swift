@@ -74,7 +74,7 @@ struct Filter: Sendable, Hashable {
     case unknown
   }
 
-  private var expression = Expression.all([])
+  private(set) var expression = Expression.all([])
   /// All terms of the expression, at any depth.
   private(set) var terms: [Term] = []
   private(set) var payloadPaths = PayloadPaths([])
@@ -138,13 +138,11 @@ struct Filter: Sendable, Hashable {
 
   /// Returns whether a record matches, or nil if the result depends on unknown values.
   func verdict(_ value: (Term) -> Value) -> Bool? { expression.verdict(value) }
-
-  /// Returns the condition that is left when the results of some comparisons are known.
-  func remainder(_ holds: (Term) -> Bool?) -> Expression { expression.remainder(holds) }
 }
 
 extension Filter.Expression {
-  fileprivate func remainder(_ holds: (Filter.Term) -> Bool?) -> Self {
+  /// Returns the condition that is left when the results of some comparisons are known.
+  func remainder(_ holds: (Filter.Term) -> Bool?) -> Self {
     if let known = verdict({ holds($0).map(Filter.Value.decided) ?? .unknown }) {
       return known ? .all([]) : .any([])
     }

@@ -14,6 +14,10 @@ struct CommandScope {
     /// The role needed for this item, if it differs from the command's role.
     var role: Access.Role?
     var rule: Denial.Rule?
+
+    static func changing(module: String) -> Item {
+      Item(kind: .module, name: module, target: AccessTarget(module: module), isLookedUp: false)
+    }
   }
 
   var items: [Item]

@@ -63,10 +63,6 @@ extension StateMachine {
     guard change.needsModuleRights || isSetByModule && change.affectsUseOfModule else {
       return approval
     }
-    return approval
-      + [old.module, new.module].map {
-        CommandScope.Item(
-          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false)
-      }
+    return approval + [.changing(module: old.module), .changing(module: new.module)]
   }
 }

@@ -43,18 +43,13 @@ extension StateMachine {
     let grants = rights.grants.filter { $0.role.covers(role) && $0.covers(job) }
     var items: [Item] = []
     if !job.module.isEmpty, job.module != present.module, grants.allSatisfy(\.modules.isEmpty) {
-      items.append(
-        Item(
-          kind: .module, name: job.module, target: AccessTarget(module: job.module),
-          isLookedUp: false))
+      items.append(.changing(module: job.module))
     }
     if ![present.queue, job.module, JobDefinition().queue].contains(job.queue),
       grants.allSatisfy(\.queues.isEmpty),
       !storedModule(job.module).definitions.contains(where: { $0.queue == job.queue })
     {
-      items.append(
-        Item(
-          kind: .queue, name: job.queue, target: AccessTarget(queue: job.queue), isLookedUp: false))
+      items.append(item(queue: job.queue))
     }
     return items
   }

@@ -103,9 +103,8 @@ extension StateMachine {
       let session = try sessionID(command, try read(CloseSessionRequest.self).session)
       return CommandScope([], subject: workerName(session))
     // These need no audit event, because the attempt's record names the worker and the session.
-    case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
+    case .complete, .fail, .appendLogs, .reportProgress, .extendLease, .setCapabilities:
       return CommandScope([], subject: nil)
-    case .setCapabilities: return CommandScope([], subject: nil)
     case .resumeHost: return .cluster(try read(ResumeHostRequest.self).host)
     case .drainHost:
       let request = try read(DrainHostRequest.self)
@@ -179,8 +178,7 @@ extension StateMachine {
       return CommandScope([], subject: chunk.isLast ? chunk.bundle.description : nil)
     case .applyModule:
       let manifest = try manifest(of: read(ApplyModuleRequest.self))
-      let target = AccessTarget(module: manifest.name)
-      let module = Item(kind: .module, name: manifest.name, target: target, isLookedUp: false)
+      let module = Item.changing(module: manifest.name)
       let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
       return CommandScope(
         [module] + movedJobs(of: manifest.name) + declared.flatMap { replacing($0.name) }
@@ -305,11 +303,13 @@ extension StateMachine {
     let defined = request.jobs.prefix(StateMachine.maxJobs)
     let restored = defined.compactMap { restoredJob(named: $0.name, by: request) }
     return defined.flatMap { defining($0) }
-      + (prunedJobs(request) + restored).map { slot in
-        // The refusal must not name a job that the caller may not see.
-        let target = jobs.directory.target(of: jobs[job: slot].id)
-        return Item(kind: .job, name: "", target: target, isLookedUp: false, role: .admin)
-      }
+      + (prunedJobs(request) + restored).map { unnamedItem(of: $0, role: .admin) }
+  }
+
+  /// The refusal must not name a job that the caller may not see.
+  func unnamedItem(of job: Int32, role: Access.Role? = nil) -> CommandScope.Item {
+    let target = jobs.directory.target(of: jobs[job: job].id)
+    return Item(kind: .job, name: "", target: target, isLookedUp: false, role: role)
   }
 
   /// Changing a schedule with its own queue requires the same right as enqueuing into that queue.
@@ -376,8 +376,7 @@ extension StateMachine {
     guard let index = modules.index(nameOrID: text) else { return [] }
     let (id, name) = (modules.modules[index].id, modules.modules[index].name)
     return jobs.order.filter { jobs[job: $0].module == id }
-      .map { jobs.directory.target(of: jobs[job: $0].id) }.filter { $0.module != name }
-      .map { Item(kind: .job, name: "", target: $0, isLookedUp: false) }
+      .map { unnamedItem(of: $0) }.filter { $0.target.module != name }
   }
 
   private func item(module text: String) -> Item {
@@ -386,7 +385,7 @@ extension StateMachine {
   }
 
   /// A queue is not looked up, because the first request that names it creates it.
-  private func item(queue name: String) -> Item {
+  func item(queue name: String) -> CommandScope.Item {
     Item(kind: .queue, name: name, target: AccessTarget(queue: name), isLookedUp: false)
   }
 
