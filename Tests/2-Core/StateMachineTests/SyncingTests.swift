@@ -113,6 +113,15 @@ import Units
     #expect(outcomes.map(\.reason) == [.notFound, nil, nil, .permissionDenied])
   }
 
+  @Test mutating func alertSaysHowToRepairAConsumerAfterARevertedPrune() throws {
+    _ = node.createConsumer { $0.job = "b" }
+    #expect(apply([a]) { $0.prune = true }.isSuccess)
+    #expect(apply([a, b]).isSuccess)
+    let consumer = try #require(node.machine.consumerStatistics().first)
+    #expect(
+      node.machine.alerts(at: node.clock).alert(about: consumer).nextStep.contains("--job JOB"))
+  }
+
   // MARK: Admin-only secrets
 
   /// Gives the job `ours` an admin-only secret.

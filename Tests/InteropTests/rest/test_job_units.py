@@ -79,7 +79,9 @@ class JobUnits(unittest.TestCase):
         cluster.ctl("job", "apply", "-f", "-", stdin=json.dumps(jobs), statuses=[65])
         jobs += json.loads(cluster.ctl("job", "export"))["jobs"]
         cluster.ctl("job", "apply", "-f", "-", stdin=json.dumps(jobs))
-        self.assertEqual(sorted(cluster.ctl("job", "list", "-o", "name").split()), ["first", "second"])
+        self.assertEqual(
+            sorted(cluster.ctl("job", "list", "-o", "name").split()), ["first", "second"]
+        )
         self.assertIn("STAGE=production", cluster.ctl("execution", "approvals"))
         invalid = "run", "second", "--payload", "{}", "--content-type", "text/plain"
         refused = cluster.run(cluster.programs / "clusterctl", *invalid, statuses=[65])

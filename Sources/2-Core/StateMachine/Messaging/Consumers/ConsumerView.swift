@@ -16,6 +16,7 @@ public struct ConsumerStatistics: Hashable, Sendable {
   public var lastDelivery: Instant?
   /// The job that handles the consumer's events. Empty if clients fetch them.
   public var job = ""
+  var isJobDeleted = false
   public var laggingAfter = ConsumerDefinition.defaultLaggingAfter
 
   public init() {}
@@ -82,6 +83,8 @@ extension StateMachine {
     statistics.isPaused = consumer.definition.isPaused
     statistics.lastDelivery = progress.lastDelivery
     statistics.job = consumer.definition.message.job
+    statistics.isJobDeleted =
+      !statistics.job.isEmpty && jobs.slot(of: consumer.definition.job) == nil
     statistics.laggingAfter = consumer.definition.laggingAfter
     // Replayed events are ignored, because they are old by nature and would raise an alert
     // immediately.

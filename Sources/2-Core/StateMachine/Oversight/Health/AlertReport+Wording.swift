@@ -93,7 +93,9 @@ extension AlertReport {
     let check =
       consumer.job.isEmpty
       ? "Check the program that reads from the consumer"
-      : "Check the consumer's job '\(consumer.job)'"
+      : consumer.isJobDeleted
+        ? "Replace its deleted job with 'clusterctl consumer update \(consumer.name) --job JOB'"
+        : "Check the consumer's job '\(consumer.job)'"
     return Alert(
       kind: .laggingConsumer, subject: consumer.name,
       message:
