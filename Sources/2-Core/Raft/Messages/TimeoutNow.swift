@@ -47,14 +47,7 @@ extension Raft {
 
   /// The active voter with the highest match index.
   private var successor: NodeID? {
-    var best: Peer?
-    for (slot, peer) in tracker.peers.enumerated()
-    where slot != tracker.own && peer.isVoter
-      && peer.isActive(at: now, within: limits.electionTimeout)
-    {
-      if let best, best.match >= peer.match { continue }
-      best = peer
-    }
-    return best?.member.id
+    let active = tracker.peers.filter { $0.isActive(at: now, within: limits.electionTimeout) }
+    return active.filter { $0.isVoter && $0.member.id != id }.max { $0.match < $1.match }?.member.id
   }
 }

@@ -61,17 +61,13 @@ extension Replica {
     // Use half the tolerance, so that a small difference between two measurements does not make the
     // successor find its own clock wrong.
     let maximum = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
-    var best: PeerStatus?
-    for peer in raft.peers
-    where mayTakeOver(peer) && leadership.level(of: peer.id) ?? .critical <= space.level {
+    let near = raft.peers.filter { peer in
       let distance = leadership.clock.distance(
         of: peer.id, from: median, now: now, age: limits.clockSampleAge)
-      guard let distance, distance <= maximum,
-        leadership.clock.hasPreciseSample(of: peer.id, tolerance: limits.clockTolerance)
-      else { continue }
-      if let best, best.match >= peer.match { continue }
-      best = peer
+      guard let distance, distance <= maximum else { return false }
+      return leadership.level(of: peer.id) ?? .critical <= space.level
+        && leadership.clock.hasPreciseSample(of: peer.id, tolerance: limits.clockTolerance)
     }
-    return best?.id
+    return successor(among: near)
   }
 }

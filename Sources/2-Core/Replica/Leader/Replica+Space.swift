@@ -60,15 +60,10 @@ extension Replica {
   /// more free space may be down or behind at first.
   mutating func handOverIfDiskIsFull() {
     guard isLeader, space.level > .normal, now >= leadership.spaceHandoverAt else { return }
-    var best: PeerStatus?
-    for peer in raft.peers
-    where mayTakeOver(peer) && leadership.level(of: peer.id) ?? .critical < space.level {
-      if let best, best.match >= peer.match { continue }
-      best = peer
-    }
-    guard let best else { return }
+    let roomier = raft.peers.filter { leadership.level(of: $0.id) ?? .critical < space.level }
+    guard let best = successor(among: roomier) else { return }
     leadership.spaceHandoverAt = now + .seconds(5)
-    raftStep(.transferLeadership(to: best.id))
+    raftStep(.transferLeadership(to: best))
   }
 
   /// Returns the failure for a command that is rejected for lack of disk space, or nil if the

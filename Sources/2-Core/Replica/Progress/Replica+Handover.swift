@@ -18,17 +18,19 @@ extension Replica {
     leadership.progress.followers[peer.id]?.health
   }
 
-  /// Whether a voter could take over, because it is responding, unimpaired and has caught up.
-  func mayTakeOver(_ peer: PeerStatus) -> Bool {
-    peer.isVoter && peer.isActive && peer.id != identity.node && health(of: peer)?.impairment == nil
-      && peer.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
-      && !leadership.progress.cutOff.contains(peer.id)
+  /// Returns the voter with the longest log among those that respond, are unimpaired and have caught up.
+  func successor(among peers: [PeerStatus]) -> NodeID? {
+    peers.filter {
+      $0.isVoter && $0.isActive && $0.id != identity.node && health(of: $0)?.impairment == nil
+        && $0.match.advanced(by: limits.raft.catchUpEntries) >= raft.commitIndex
+        && !leadership.progress.cutOff.contains($0.id)
+    }.max { $0.match < $1.match }?.id
   }
 
   /// Without a target, this passes over impaired voters if there are others.
   mutating func transferLeadership(to target: NodeID?) {
-    let others = peerImpairments.isEmpty ? [] : raft.peers.filter(mayTakeOver)
-    raftStep(.transferLeadership(to: target ?? others.max { $0.match < $1.match }?.id))
+    let best = peerImpairments.isEmpty ? nil : successor(among: raft.peers)
+    raftStep(.transferLeadership(to: target ?? best))
   }
 
   /// Whether the member would acknowledge entries if they reached it. If it would not, another leader
@@ -128,10 +130,9 @@ extension Replica {
 
   /// Proposals wait during a transfer, so one that fails is not repeated at once.
   private mutating func handOver(toOneOf peers: [PeerStatus]) {
-    guard now >= leadership.progress.nextTransferAt,
-      let successor = peers.filter(mayTakeOver).max(by: { $0.match < $1.match })
-    else { return }
+    guard now >= leadership.progress.nextTransferAt else { return }
+    guard let best = successor(among: peers) else { return }
     leadership.progress.nextTransferAt = now + limits.progressTimeout
-    raftStep(.transferLeadership(to: successor.id))
+    raftStep(.transferLeadership(to: best))
   }
 }
