@@ -10,6 +10,8 @@ struct LogArchiveTests {
   /// The objects of all buckets, by URL.
   private var objects: [String: Bytes] = [:]
   private var down: Set<String> = []
+  private var capacity = Int.max
+  private var undeletable = ""
   private var lost: String?
   private var cluster = "first"
 
@@ -85,6 +87,8 @@ struct LogArchiveTests {
       guard let url = round.locations[transfer.bucket]?.url, !down.contains(url) else {
         return "down"
       }
+      if transfer.content != nil, objects.count >= capacity { return "full" }
+      if "\(url)/\(transfer.object)" == undeletable { return "locked" }
       objects["\(url)/\(transfer.object)"] = transfer.deletes ? nil : transfer.content
       return nil
     }
@@ -253,6 +257,40 @@ struct LogArchiveTests {
     try delete(id)
     try settle(settled: .max)
     #expect(isClean)
+  }
+
+  @Test mutating func deletionsFreeAFullBucket() throws {
+    use("one")
+    capacity = 1
+    let old = try run()
+    try settle()
+    try run()
+    try settle()
+    #expect(failing == ["one"] && storedChunks == 1)
+    try delete(old)
+    try settle()
+    #expect(objects.count == 1 && storedChunks == 0)
+  }
+
+  @Test mutating func undeletableObjectStopsNoUploads() throws {
+    use("one")
+    let old = try run()
+    try settle()
+    undeletable = try #require(objects.keys.first)
+    try delete(old)
+    try settle()
+    try run()
+    try settle()
+    #expect(failing == ["one"] && objects.count == 2 && storedChunks == 0)
+  }
+
+  @Test mutating func formerAndCurrentBucketsAreUsersOfTheirSecrets() throws {
+    use("one")
+    try run()
+    try settle()
+    use("two")
+    let users = ["one", "two"].flatMap { node.machine.users(ofSecret: $0).map(\.user) }
+    #expect(users == ["log bucket one", "log bucket two"])
   }
 
   @Test(arguments: 0..<3)

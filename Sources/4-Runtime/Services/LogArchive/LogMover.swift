@@ -55,16 +55,20 @@ final class LogMover {
         if transfer.deletes { try client.delete(transfer.object) }
         return []
       }
-      return (round.locations[transfer.bucket] ?? LogBucket(), work)
+      return (bucket: round.locations[transfer.bucket] ?? LogBucket(), work: work)
     }
-    transfers.run(requests) { [self] outcomes in
-      var round = round
-      let errors: [String?] = outcomes.map {
-        if case .failure(let error) = $0 { error.message } else { nil }
-      }
-      submit(round.finish(errors: errors)) { [self] in
-        isBusy = false
-        if continues { startIfIdle() }
+    // Deletions run separately, because a failed upload cancels the requests after it.
+    let count = round.transfers.count { $0.content != nil }
+    transfers.run(Array(requests[..<count])) { [self] uploads in
+      transfers.run(Array(requests[count...])) { [self] deletions in
+        var round = round
+        let errors: [String?] = (uploads + deletions).map {
+          if case .failure(let error) = $0 { error.message } else { nil }
+        }
+        submit(round.finish(errors: errors)) { [self] in
+          isBusy = false
+          if continues { startIfIdle() }
+        }
       }
     }
   }

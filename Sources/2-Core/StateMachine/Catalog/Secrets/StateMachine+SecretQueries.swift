@@ -26,6 +26,8 @@ extension StateMachine {
     for channel in noticeState.channels.all where channel.message.uses(secret: name) {
       users.append(("channel \(channel.name)", false))
     }
+    let buckets = logArchive.buckets.map(\.location).filter { $0.secret == name }
+    users += Set(buckets.map(\.url)).sorted().map { ("log bucket \($0)", false) }
     for issuer in access.trustedIssuers where issuer.clientSecretName == name {
       users.append(("issuer \(issuer.name)", false))
     }

@@ -24,6 +24,7 @@ package struct LogRound: Sendable {
 
   package private(set) var archive: LogArchive
   package let locations: [UInt64: LogBucket]
+  /// The transfers with content come first, beginning with the probe.
   package private(set) var transfers: [Transfer] = []
   private let setting: LogBucket
 
@@ -68,7 +69,7 @@ package struct LogRound: Sendable {
           scan(Keys.key(.finished, ids.lowerBound), Keys.key(.finished, ids.upperBound), 1_000))
       }
     }
-    reads += writable.filter(\.isReady).map {
+    reads += writable.map {
       scan(Keys.key(.logTrash, $0.id), Keys.key(.logTrash, $0.id, settled), Self.maxItems)
     }
     return .read(reads[...], perRound: 8) { found in
@@ -89,7 +90,11 @@ package struct LogRound: Sendable {
 
   /// Returns nil if the round has nothing to do except for probes.
   package mutating func begin(_ survey: Bytes, cluster: String, probes: Bool) -> Command? {
-    let found = Dictionary(grouping: StoreRecord.list(survey[...]) ?? [], by: \.kind)
+    // A failing bucket gets its deletions with each probe, because it may be failing for lack of space.
+    let due = writable.filter { $0.isReady || probes }.map(\.id)
+    var records = StoreRecord.list(survey[...]) ?? []
+    records.removeAll { $0.kind == .logTrash && !due.contains(Keys.number($0.key) ?? 0) }
+    let found = Dictionary(grouping: records, by: \.kind)
     let parts = Dictionary(grouping: found[.log, default: []] + found[.logBlock, default: []]) {
       Bytes($0.key.prefix(9))
     }
@@ -120,7 +125,8 @@ package struct LogRound: Sendable {
     for bucket in writable where probes || !bucket.isReady && bucket.error.isEmpty {
       let content = bucket.isCurrent(setting) ? Bytes("probe".utf8) : nil
       let name = "\(cluster)/probe-\(bucket.id)"
-      transfers.append(Transfer(bucket: bucket.id, object: name, content: content))
+      let index = content == nil ? transfers.count : 0
+      transfers.insert(Transfer(bucket: bucket.id, object: name, content: content), at: index)
     }
     return found.isEmpty && archive == before ? nil : command(changes)
   }
@@ -138,7 +144,7 @@ package struct LogRound: Sendable {
       // A probe alone does not end the alert, because a full bucket may still accept it.
       let error = own.compactMap(\.1).first
       bucket.error = error ?? (bucket.isReady || !active.contains(bucket.id) ? "" : bucket.error)
-      if !own.isEmpty { bucket.isReady = error == nil }
+      if let first = own.first { bucket.isReady = (bucket.isReady ? error : first.1) == nil }
       archive.buckets[index] = bucket
     }
     return changes.isEmpty && archive == before ? nil : command(changes)
