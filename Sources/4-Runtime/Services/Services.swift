@@ -23,7 +23,7 @@ public enum Services {
     EventTypeService(context: context).register(into: &router)
     ConsumerService(context: context).register(into: &router)
     NoticeService(context: context, diagnosis: diagnosis).register(into: &router)
-    SecretService(context: context).register(into: &router)
+    SecretService(context: context, diagnosis: diagnosis).register(into: &router)
     ModuleService(context: context).register(into: &router)
     ClusterService(context: context).register(into: &router)
     SettingsService(context: context).register(into: &router)

@@ -175,8 +175,12 @@ class Secrets(unittest.TestCase):
         self.assertIn(digest(b"two\nlines\n"), self.run_job())
         self.ctl("job create plain --command true")
         keys = self.folder / "keys"
+        self.ctl("leader transfer n1")
         (keys / "n1").unlink()
         (keys / "n2").chmod(0o644)
+        self.assertIn("is missing on n1, n2:", self.ctl("secret key list"))
+        # The leader hands over to the only node that still has the key.
+        self.assertIn(digest(b"two\nlines\n"), self.run_job())
         (keys / "n3").write_text(encoded(os.urandom(32)))
         self.assertIn("is missing on n1, n2, n3", self.ctl("secret key list"))
         for line in ("status", "doctor"):

@@ -146,7 +146,7 @@ struct Diagnosis {
   }
 
   /// Queries the members with `GetStatus`, which every release supports.
-  private func askMembers(
+  func askMembers(
     _ call: NodeCall?, _ completion: @escaping ([Facts.Member], _ leader: ClusterStatus?) -> Void
   ) {
     let own = node.status()
@@ -216,9 +216,11 @@ struct Diagnosis {
     }
     guard let found, found.uptime != nil, let time = status.time else { return nil }
     let half = TimeSpan.microseconds(max(0, (Node.wallClock - sent).microseconds / 2))
+    let hasKeys = !status.codedWarnings.contains { $0.code == .secretKeyUnavailable }
     return Facts.Report(
       release: found.version, applied: found.applied, committed: found.committed,
-      clockOffset: time - (sent + half), clockError: half)
+      clockOffset: time - (sent + half), clockError: half,
+      couldLead: hasKeys && found.disk == .normal)
   }
 }
 

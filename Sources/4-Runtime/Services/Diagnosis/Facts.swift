@@ -31,6 +31,8 @@ struct Facts {
     /// The member's clock minus this node's clock, accurate to within `clockError`.
     var clockOffset = TimeSpan.zero
     var clockError = TimeSpan.zero
+    /// Whether the member has the keys and the disk space that a leader needs.
+    var couldLead = false
   }
 
   struct Certificate {

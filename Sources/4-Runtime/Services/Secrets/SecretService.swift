@@ -10,6 +10,7 @@ internal import Units
 /// decrypted only after its use has been committed.
 struct SecretService {
   let context: ServiceContext
+  let diagnosis: Diagnosis
 
   private typealias Method = Methods.SecretService
   private var node: Node { context.node }
@@ -148,8 +149,28 @@ struct SecretService {
       if let values = try? open(sealed) { return call.respond(values, at: answer.position) }
       // The key file may have been only partly written when it was last read.
       node.rereadKeyFile {
-        call.finish(
-          NodeAnswer(Result { () throws(Failure) in try open(sealed) }, at: answer.position))
+        let result = Result { () throws(Failure) in try open(sealed) }
+        if case .failure(let error) = result, node.keyWarning != nil {
+          return handOver(call, or: error)
+        }
+        call.finish(NodeAnswer(result, at: answer.position))
+      }
+    }
+  }
+
+  /// A leader that lacks a key yields to a voter that has all keys, and the worker then asks again.
+  private func handOver(_ call: NodeCall, or failure: Failure) {
+    let ids = node.status().members.map(\.id)
+    diagnosis.askMembers(nil) { members, _ in
+      let successor = zip(ids, members).first { _, member in
+        member.isVoter && member.impairment == .unspecified && member.report?.couldLead == true
+      }
+      guard let successor else { return call.fail(failure) }
+      node.transferLeadership(to: successor.0) { answer in
+        if case .failure(let error) = answer.result, error.code == .deadlineExceeded {
+          return call.fail(failure)
+        }
+        call.fail(Failure(.unavailable, .notReady, failure.message))
       }
     }
   }
