@@ -307,7 +307,7 @@ step_failover() {
   if [ "$full" = yes ]; then
     scenarios+=(slow-cluster uneven-syncs slow-election hung-reads hung-writes hung-worker)
     if is_root; then
-      scenarios+=(power-cut clock-jump wrong-clock stop-cut-off wrong-mtu limping-leader)
+      scenarios+=(power-cut clock-jump wrong-clock stop-cut-off wrong-mtu wrong-mtu-inbound limping-leader)
     else
       skip "power cuts, clocks, network faults and ptrace need root"
     fi

@@ -16,6 +16,8 @@ extension PeerMessage {
   /// make the state of one node differ.
   private static let checksumField = 31
   static let checksumLength = 6
+  /// A field that no release defines, so that every receiver skips it.
+  static let paddingField = 2_047
 
   static func checksummed(_ message: consuming Bytes) -> Bytes {
     let sum = CRC32C(message).value

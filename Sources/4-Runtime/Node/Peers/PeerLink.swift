@@ -43,6 +43,7 @@ final class PeerLink {
   private var lastHeartbeat: Message?
   /// Set during `repeatHeartbeat`, in which no handler may be called.
   private var isRepeating = false
+  private var nextPaddingAt = Monotonic.zero
 
   /// Called when the stream of Raft messages breaks without being closed cleanly.
   var onLost: ((PeerLink) -> Void)?
@@ -122,8 +123,16 @@ final class PeerLink {
 
   func send(_ message: Message, _ payloads: [Bytes]) {
     switch message.body {
-    case .heartbeat, .heartbeatResponse: lastHeartbeat = message
-    default: break
+    case .heartbeat: lastHeartbeat = message
+    case .appendRequest: break
+    default:
+      if case .heartbeatResponse = message.body { lastHeartbeat = message }
+      guard turn.now >= nextPaddingAt else { break }
+      // A node that receives only small packets gets no work, so it must not keep or win a majority.
+      nextPaddingAt = turn.now + .seconds(1)
+      var bytes = PeerMessage.encode(message, payloads: [])
+      bytes.appendField(PeerMessage.paddingField, content: Bytes(repeating: 0, count: 1_500))
+      return send(bytes)
     }
     guard payloads.contains(where: { $0.count >= PeerMessage.minPart }) else {
       return send(PeerMessage.encode(message, payloads: payloads))
@@ -238,6 +247,7 @@ final class PeerLink {
 
   private func openStream() {
     streamNumber += 1
+    nextPaddingAt = .zero
     let opened = streamNumber
     hasUnfinishedStream = true
     hasDropped = false
