@@ -138,8 +138,6 @@ extension ClusterService {
         guard let other = status.members.firstIndex(where: { $0.id == member.id }) else { continue }
         copy(member, to: &status.members[other])
       }
-    }
-    if report.role == .leader && theirs.term >= status.term {
       // The leader's statistics apply to the whole cluster.
       status.freezes = theirs.freezes
       status.queues = theirs.queues
@@ -186,8 +184,9 @@ extension ClusterService {
     status.voters = UInt32(status.members.filter(\.voter).count)
     status.votersUp = UInt32(status.members.filter { $0.voter && $0.up }.count)
     let majority = status.voters / 2 + 1
-    let healthy = UInt32(
-      status.members.count { $0.voter && $0.up && $0.impairment == .unspecified })
+    // A voter stores no entries while its disk is full, or while it receives a snapshot.
+    let storing = status.members.filter { $0.disk != .critical && $0.snapshotPercent == 0 }
+    let healthy = UInt32(storing.count { $0.voter && $0.up && $0.impairment == .unspecified })
     status.tolerates = healthy >= majority && status.stallDuration == nil ? healthy - majority : 0
     return status
   }

@@ -15,6 +15,7 @@ import Units
     mix.segmentSize = 262_144
     mix.limits = ReplicaLimits()
     mix.limits.overlayBytes = .kibibytes(1)
+    mix.limits.criticalBytes = .kibibytes(4)
   }
   private let simulation: Simulation
   private let leader: Int
@@ -152,6 +153,18 @@ import Units
     _ = write(seconds: 4)
     // The healthy node has received the missing entries, and then the office.
     #expect(status(followers[1])?.isReady == true)
+  }
+
+  @Test func followerWithAFullDiskIsBehindUntilItHasCaughtUp() {
+    func behind() -> [Int] { (0..<3).filter { simulation.nodes[$0].replica?.isBehind == true } }
+    simulation.step(followers[0], .disk(.critical))
+    cluster.wait(.seconds(6))
+    #expect(behind().isEmpty)
+    _ = write(seconds: 7)
+    #expect(behind() == [followers[0]] && !hadElection)
+    simulation.step(followers[0], .disk(.normal))
+    _ = write(seconds: 2)
+    #expect(behind().isEmpty)
   }
 
   @Test func impairmentEndsWithItsCause() {

@@ -18,6 +18,14 @@ import Units
       withAlerts: true)
   }
 
+  @Test func voterThatStoresNoEntriesGivesNoRedundancy() {
+    let found = [
+      status { $0.members[2].disk = .low }, status { $0.members[2].disk = .critical },
+      status { $0.members[2].snapshotPercent = 28 },
+    ]
+    #expect(found.map(\.tolerates) == [1, 0, 0])
+  }
+
   @Test func leaderThatCannotReplicateIsReportedWithItsFollowersLag() {
     let found = status {
       ($0.members[0].persisted, $0.members[0].match) = (14, 14)

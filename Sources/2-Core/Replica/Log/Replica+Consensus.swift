@@ -43,6 +43,7 @@ extension Replica {
       }
     case .heartbeat(let heartbeat) where message.term >= raft.term:
       progress.cutOffIn = heartbeat.isCutOff ? message.term : nil
+      progress.leaderCommit = heartbeat.commit
     case .appendRequest(let request):
       guard request.entries.count == payloads.count,
         zip(request.entries, payloads).allSatisfy({ Int($0.size) == $1.count })

@@ -60,6 +60,10 @@ struct ProgressWatch: Sendable {
   var overloadedUntil = Monotonic.zero
   /// The term whose leader reports that its entries do not reach this node.
   var cutOffIn: Term?
+  /// The commit index in the last heartbeat, and (below) how long this node takes to apply it.
+  var leaderCommit = LogIndex.zero
+  var lag = Probe()
+  var isBehind = false
 }
 
 /// The measurements by which a leader judges replication in its term.

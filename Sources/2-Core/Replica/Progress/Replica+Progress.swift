@@ -9,6 +9,9 @@ extension Replica {
     progress.health.impairment ?? (progress.cutOffIn == raft.term ? .replication : nil)
   }
 
+  /// Whether this follower's state is too old for clients, as with a full disk or during a catch-up.
+  package var isBehind: Bool { progress.isBehind && !isLeader }
+
   mutating func stalled(for duration: TimeSpan, isBlocked: Bool) {
     let ttl = machine.settings.ttl
     // Workers give up their streams after a third of the TTL. They get time to reconnect, as they would
@@ -65,6 +68,11 @@ extension Replica {
     progress.loop.sample(
       ran: lost > .zero ? ran : ran + stall, thenLost: lost, maximum: limits.progressTimeout)
     sampleDisk(after: elapsed)
+    // A node stays behind until it reaches a target in time, and not just eventually.
+    let (applied, goal) = (machine.index.rawValue, progress.leaderCommit.rawValue)
+    let isLate = progress.lag.age >= limits.progressTimeout * 2
+    progress.isBehind = isLate || progress.isBehind && applied < progress.lag.target
+    progress.lag.sample(done: applied, next: goal, after: elapsed)
     if isLeader { sampleReplication(after: elapsed) }
     if !leadership.catchUps.isEmpty { sampleCatchUps() }
     updateHealth()

@@ -9,7 +9,8 @@ import Units
 extension CallPipeline {
   /// Called once per heartbeat interval and when the role changes, so that calls only test a flag.
   func checkImpairment() {
-    let impairment = node.leaderID == node.id ? nil : node.replicaBox?.read { $0.impairment }
+    let cause = node.replicaBox?.read { $0.impairment ?? ($0.isBehind ? .replication : nil) }
+    let impairment = node.leaderID == node.id ? nil : cause
     guard impairment != followerImpairment else { return }
     followerImpairment = impairment
     divertReads(for: impairment)
@@ -46,7 +47,7 @@ extension CallPipeline {
   func impairedFailure(mayRepeat: Bool) -> Failure {
     let cause =
       readObstacle == .replication
-      ? "it is not receiving the leader's log entries" : "its disk is not responding in time"
+      ? "it lacks the leader's recent log entries" : "its disk is not responding in time"
     let text = "\(node.options.name) cannot serve reads because \(cause)"
     guard mayRepeat else {
       // Not UNAVAILABLE, on which clients would repeat the write.

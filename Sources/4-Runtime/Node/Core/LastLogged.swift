@@ -18,6 +18,7 @@ struct LastLogged {
   var idleWorkers: Set<RecordID> = []
   var impairments: [NodeID: Impairment] = [:]
   var isStalled = false
+  var progressProblem: String?
   /// When slow syncs may be logged again.
   var nextSlowSyncs = Monotonic.zero
 }

@@ -14,6 +14,9 @@ extension Node {
     guard let replica = replicaBox?.status else { return nil }
     let (name, cause) = (options.name, ClusterMember.Impairment(replica.impairment))
     if cause != .unspecified { return "\(cause.problem(of: name)): \(cause.remedy(for: name))" }
+    if replicaBox?.read({ $0.isBehind }) == true {
+      return "\(name) is catching up with the leader: if this persists, \(Node.findCause)"
+    }
     return stall(of: replica).map {
       "\(name) has applied none of its waiting log entries for \($0.exactText): \(Node.findCause)"
     }
@@ -36,11 +39,11 @@ extension Node {
     turn.atEnd {}
     if let replica = replicaBox?.status {
       stallWatch.sample(applied: replica.applied, last: replica.last, at: turn.now)
-      let before = (logged.impairments[id], logged.isStalled)
+      let problem = progressProblem
       logImpairments(replica)
       logStall(replica)
       logSlowSyncs(replica)
-      if before != (logged.impairments[id], logged.isStalled) { notifyListeners() }
+      if exchange(&logged.progressProblem, with: problem) != problem { notifyListeners() }
     }
     turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
       self?.watchProgress()

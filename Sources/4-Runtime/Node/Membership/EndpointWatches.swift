@@ -85,7 +85,7 @@ final class EndpointWatches {
     // A node that is missing from its own configuration is still catching up, or was removed.
     response.healthy =
       hasLeader && members.contains { $0.id == node.id }
-      && node.replicaBox?.read { $0.impairment == nil } == true
+      && node.replicaBox?.read { $0.impairment == nil && !$0.isBehind } == true
     response.url = node.consoleURL
     if withURLs {
       response.urls = members.compactMap { $0.id == node.id ? node.consoleURL : urls[$0.id] }
