@@ -21,8 +21,12 @@ final class LeaseCheck {
     _ sink: SessionSink, of session: RecordID, _ call: NodeCall, _ context: ServiceContext,
     withheld: @escaping (Failure?) -> Void
   ) -> SessionSink {
-    let features = context.node.capabilities(of: session)?.features ?? []
-    if features.contains(WorkerFeature.parameters.rawValue) { return sink }
+    // A worker that is still starting declares its features later.
+    func workerValidates() -> Bool {
+      let features = context.node.capabilities(of: session)?.features ?? []
+      return features.contains(WorkerFeature.parameters.rawValue)
+    }
+    if workerValidates() { return sink }
     func resume(after action: () -> Void) {
       action()
       isChecking = false
@@ -36,7 +40,8 @@ final class LeaseCheck {
       if isChecking { return waiting.append { check(bytes, grant) } }
       // Field 37 is `launch`, whose fields 20 and 21 hold the schemas.
       guard let launch = WireView(bytes).last(37)?.content,
-        WireView(bytes, launch).contains(where: { $0.number == 20 || $0.number == 21 })
+        WireView(bytes, launch).contains(where: { $0.number == 20 || $0.number == 21 }),
+        !workerValidates()
       else { return sink.lease(bytes, grant) }
       isChecking = true
       context.checkOffLoop(bytes: bytes.count, refused: abandon) { (fail: Fail?) in
@@ -55,6 +60,8 @@ final class LeaseCheck {
     guarded.lease = check
     guarded.cancel = { id, token, why, grace in self.inTurn { sink.cancel(id, token, why, grace) } }
     guarded.leaseEnded = { id, token in self.inTurn { sink.leaseEnded(id, token) } }
+    guarded.drain = { deadline in self.inTurn { sink.drain(deadline) } }
+    guarded.resume = { self.inTurn(sink.resume) }
     return guarded
   }
 }
