@@ -163,6 +163,29 @@ import Units
     #expect(lease.launch?.environment.contains(Label("CARILLON_OUTCOME", "FAILED")) == true)
   }
 
+  @Test(
+    arguments: [
+      ("[1,2]", "[2,3]", false, "drop=1 drop=2 drop=3"), ("[1]", "", false, "drop=1"),
+      ("{}", "[2]", false, "drop=2"), ("[1]", "[2]", true, "use=2 | drop=1 drop=2"),
+    ] as [(String, String, Bool, String)])
+  mutating func cleanupReceivesTheItemsOfAllAttempts(
+    first: String, second: String, succeeds: Bool, rounds: String
+  ) throws {
+    node.stepJob("f", ["a", "use /results/a", "drop always /results/a"]) {
+      ($0.steps[0].retries, $0.steps[0].retryDelay) = (1, .seconds(5))
+    }
+    _ = node.enqueue("f")
+    for list in succeeds ? [first] : [first, second] {
+      let grant = try start("a")
+      var report = Fail(execution: grant.execution.text, token: grant.token.rawValue)
+      report.result = Bytes(list.utf8)
+      node.send(.fail, FailExecutionRequest(fail: report), session: grant.session)
+      node.tick(after: .seconds(7))
+    }
+    if succeeds { node.complete(try start("a"), result: second) }
+    #expect(try node.runToEnd() == rounds)
+  }
+
   @Test(arguments: ["", "=1"])
   mutating func timeoutOfAStepLimitsItsFlowButNotTheCleanup(item: String) throws {
     node.stepJob("inner", ["a", "undo failure"])

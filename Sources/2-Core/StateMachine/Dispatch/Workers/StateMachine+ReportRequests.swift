@@ -135,6 +135,11 @@ extension StateMachine {
       try checkHold(asked, by: slot)
       hold(asked, by: slot, &output)
     }
+    if report.result != nil, let slot = self.lease(lease.execution, lease.token, session),
+      let part = executions[slot].options.flow, flows[part.parent]?.source.isWholeRun == true
+    {
+      takeLists(from: message.result, ofStep: part.step, .failed, in: part.parent, &output)
+    }
     guard
       let result = fail(report, session: session, &output)
         ?? confirmStop(report, by: session, &output)

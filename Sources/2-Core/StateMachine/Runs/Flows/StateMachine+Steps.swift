@@ -18,24 +18,37 @@ extension StateMachine {
   }
 
   /// Passes the result of a step to the steps that fan out over it. If the step did not complete, only
-  /// cleanup steps receive the list, so that they can remove what it has created.
+  /// cleanup steps receive the list, so that they can remove what it has created. They collect
+  /// the items of all its attempts.
   mutating func takeLists(
     from result: Bytes, ofStep name: String, _ state: ExecutionState, in id: RecordID,
     _ output: inout ApplyOutput
   ) {
-    guard let top = flows[id]?.source.top else { return }
+    guard let source = flows[id]?.source, source.kind == .steps else { return }
     for index in memberIndexes(in: id, where: { $0.status == .planned && !$0.rule.forEach.isEmpty })
     {
-      guard var member = flows[id]?.members[index], !member.hasList,
+      guard var member = flows[id]?.members[index],
         state == .completed || member.rule.isCleanup,
         case .result(name, let path) = FlowStep(forEach: member.rule.forEach).listSource
       else { continue }
+      let collects = source.isWholeRun && member.rule.isCleanup
+      if collects ? member.reason == FlowReason.listTooLong : member.hasList { continue }
+      let (earlier, hadList) = (collects ? member.inner : [], member.hasList)
+      if collects { (member.inner, member.hasList, member.reason) = ([], false, "") }
       setList(of: &member, at: path, in: result)
-      let size = member.inner.size + (flows[top]?.progress.size ?? FlowSize())
-      if size.fits, flows.hasRoom(for: member.inner.size) {
-        flows.update(top, &output) { $0.size = size }
+      if member.hasList {
+        let known = Set(earlier.map(\.input))
+        member.inner = earlier + member.inner.filter { !known.contains($0.input) }
+      } else if hadList, state != .completed, member.reason == FlowReason.notAList {
+        continue
+      }
+      let others = (flows[source.top]?.progress.size ?? FlowSize()) - earlier.size
+      let size = member.inner.size
+      if (others + size).fits, flows.hasRoom(for: size - earlier.size) {
+        flows.update(source.top, &output) { $0.size = others + size }
       } else {
         (member.inner, member.hasList, member.reason) = ([], false, FlowReason.listTooLong)
+        if hadList { flows.update(source.top, &output) { $0.size = others } }
       }
       flows.update(member: index, of: id, &output) { $0 = member }
     }
