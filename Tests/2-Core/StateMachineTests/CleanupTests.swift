@@ -75,7 +75,23 @@ import Units
     node.complete(undo)
     node.complete(try start("tell"))
     try node.settleFlows()
-    #expect(node.finished(id)?.state == (ending == .totalTimeout ? .timeout : .cancelled))
+    #expect(node.finished(id)?.state == (ending == .totalTimeout ? .timeout : .failed))
+    #expect(node.finished(id)?.isDeadLetter == true)
+  }
+
+  @Test(arguments: [false, true])
+  mutating func failedRunEndsAsCancelledOnlyIfWorkWasStopped(stopsWork: Bool) throws {
+    node.stepJob("f", ["a", "b", "end always"]) { $0.childPolicy = .continue }
+    let id = try node.newExecution("f")
+    let parts = try node.startParts()
+    try #require(parts.count == 2)
+    node.fail(parts[0].grant)
+    if !stopsWork { node.complete(parts[1].grant) }
+    node.cancel(id)
+    try node.settleFlows()
+    if stopsWork { node.fail(parts[1].grant, .cancelled) }
+    #expect(try node.runToEnd() == "end")
+    #expect(node.finished(id)?.state == (stopsWork ? .cancelled : .failed))
   }
 
   @Test mutating func failureOfAnOuterStepSparesANestedRollback() throws {

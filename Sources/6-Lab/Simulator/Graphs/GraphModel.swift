@@ -92,7 +92,7 @@ struct GraphModel {
     require(!part.isCleaningUp, part, "has ended before its cleanup")
     require(!part.hasMoved || !execution.lostHosts.isEmpty, part, "does not report its move")
     let fails = job.childPolicy != .ignore && part.steps.contains { $0.isFailure }
-    let isCancelled = part.isCancelled || state == .cancelled
+    let isCancelled = part.isCancelled && !part.hadFailed || state == .cancelled
     let expected: Execution.State =
       part.hasFailedCleanup ? .failed : isCancelled ? .cancelled : fails ? .failed : .completed
     require(state == expected, part, "is \(state) instead of \(expected)")

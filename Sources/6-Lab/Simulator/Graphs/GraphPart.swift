@@ -19,6 +19,8 @@ final class GraphPart {
   var key: UInt64 = 0
   /// Whether an operator has cancelled this part by its own ID.
   var isCancelled = false
+  /// Whether an ordinary step had failed by then, so that the flow may still end as failed.
+  var hadFailed = false
   var mayMove = false
   var hasMoved = false
   /// Whether a requeued flow keeps steps whose workspace was removed when a run completed.

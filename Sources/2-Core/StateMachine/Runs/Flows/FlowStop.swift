@@ -1,3 +1,5 @@
+import Messages
+
 /// An end of a parent that is postponed until its flow has cleaned up.
 struct FlowStop: Sendable, Hashable {
   /// The state and the reason with which the parent ends, unless a cleanup step fails.
@@ -16,6 +18,14 @@ extension Flow {
   var isEnding: Bool { progress.stop != nil || source.endedParent != nil }
 
   var hasFailedCleanup: Bool { members.contains(where: \.hasFailedCleanup) }
+
+  /// Whether an ordinary step has failed the run, and no ordinary step will continue.
+  var isCleaningUpAfterFailure: Bool {
+    guard source.isWholeRun, source.kind == .steps, source.policy != .ignore else { return false }
+    let work = members.filter { !$0.rule.isCleanup }
+    return work.contains { $0.isFailure && $0.state != .cancelled }
+      && (source.policy == .failParent || work.allSatisfy(\.isOver))
+  }
 
   /// The outcome so far, which cleanup steps receive.
   var outcome: ExecutionState {

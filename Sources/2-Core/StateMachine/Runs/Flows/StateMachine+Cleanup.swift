@@ -22,6 +22,10 @@ extension StateMachine {
         let above = flows[flow.source.options.parent]?.progress.stop
         if state != .cancelled || flow.outcome == .failed { stop.outcome = .failed }
         if state == .timeout || above?.outcome == .timeout { stop.outcome = .timeout }
+        // A cancellation that stops no work must not hide the failure from alerts and dead letters.
+        if state == .cancelled, !stop.letsStepsFinish, flow.isCleaningUpAfterFailure {
+          (stop.state, stop.reason) = (.failed, FlowReason.childFailed)
+        }
       } else if stop.letsStepsFinish {
         stop.reason = reason
       }
