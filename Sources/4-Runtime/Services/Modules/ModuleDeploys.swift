@@ -111,10 +111,11 @@ struct ModuleDeploys {
         }
         if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
         if case .array(let steps)? = item["steps"] {
-          job.steps = steps.map {
-            FlowStep(name: $0["name"]?.text ?? "", command: $0["command"]?.text ?? "")
-          }
+          // The manifest is not validated yet, and ordering its steps takes more than linear time.
+          job.steps = steps.prefix(StateMachine.maxSteps).map(step)
         }
+        let policies: [String: Execution.ChildPolicy] = ["continue": .continue, "ignore": .ignore]
+        job.childPolicy = policies[item["childPolicy"]?.text?.lowercased() ?? ""] ?? .unspecified
         job.target = item["target"].flatMap(target)
         if item["placement"] != nil { job.placement = Placement() }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
@@ -126,6 +127,17 @@ struct ModuleDeploys {
       }
     }
     return warnings
+  }
+
+  /// Reads the values of a manifest's step that decide whether it can run.
+  private static func step(_ json: JSON) -> FlowStep {
+    var step = FlowStep(name: json["name"]?.text ?? "", command: json["command"]?.text ?? "")
+    if case .array(let needs)? = json["needs"] { step.needs = needs.compactMap(\.text) }
+    let kinds: [String: FlowStep.When] = ["failure": .failure, "always": .always]
+    step.when = kinds[json["when"]?.text?.lowercased() ?? ""] ?? .unspecified
+    step.allowFailure = json["allowFailure"] == .bool(true)
+    step.forEach = json["forEach"]?.text ?? ""
+    return step
   }
 
   /// Reads the values of a manifest's target that decide whether its waves have an effect.
