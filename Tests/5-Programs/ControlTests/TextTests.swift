@@ -51,13 +51,19 @@ import Units
   }
 
   @Test func narrowsTheWidestColumnsFirst() {
-    var table = Table([.init("ID"), .init("WHY")], width: 20)
+    var table = Table([.init("JOB"), .init("WHY")], width: 20)
     table.add(["0123456789ABC", "no worker has that label"])
-    #expect(table.lines == ["ID         WHY", "01234567…  no worke…"])
+    #expect(table.lines == ["JOB        WHY", "01234567…  no worke…"])
     // A column keeps at least eight characters. The line may then be too long, but it remains
     // useful.
     table.width = 4
-    #expect(table.lines == ["ID        WHY", "0123456…  no work…"])
+    #expect(table.lines == ["JOB       WHY", "0123456…  no work…"])
+  }
+
+  @Test func neverCutsAnID() {
+    var table = Table([.init("ID"), .init("WHY")], width: 24)
+    table.add(["0123456789ABC", "no worker has that label"])
+    #expect(table.lines.last == "0123456789ABC  no worke…")
   }
 
   @Test(

@@ -120,8 +120,12 @@ class Flows(FlowCase):
         alone, first = self.execute("good"), self.execute("outer", {"list": [{}] * 17})
         self.ended(alone)
         self.ended(first)
-        self.ctl("execution", "requeue", first, "--wait", status=None)
+        said = self.ctl("execution", "requeue", first, "--wait", status=None).stderr
+        self.assertNotIn("already requeued", said)
         second = self.top("outer")
+        said = self.ctl("execution", "requeue", first, "--dry-run", "-o", "name").stderr
+        self.assertIn(f"already requeued as {second}", said)
+        self.assertIn("1 of 2 steps did not complete", self.ctl("execution", "get", first).stdout)
         self.assertIn("bad: exit code 1", self.ctl("execution", "list", "--job", "outer").stdout)
 
         def parts(run):

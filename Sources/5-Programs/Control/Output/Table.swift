@@ -59,10 +59,12 @@ package struct Table {
   }
 
   /// Narrows the widest columns until the line fits, but never below their titles or 8 characters.
+  /// IDs stay whole, because users copy them into other commands.
   private func fit(_ widths: inout [Int], into width: Int) {
     var excess = widths.reduce(0, +) + 2 * (widths.count - 1) - width
+    let flexible = columns.indices.filter { !["ID", "EXECUTION"].contains(columns[$0].title) }
     while excess > 0 {
-      let places = widths.indices.filter { widths[$0] > max(8, columns[$0].title.count) }
+      let places = flexible.filter { widths[$0] > max(8, columns[$0].title.count) }
       guard let widest = places.max(by: { widths[$0] < widths[$1] }) else { return }
       widths[widest] -= 1
       excess -= 1

@@ -106,6 +106,7 @@ enum FlowText {
     if let host = execution.runHostText { lines.append("steps    " + LogText.printable(host)) }
     if !execution.item.isEmpty { lines.append("item     \(JSONLine.payload(execution.item))") }
     if let part = execution.failedPart {
+      lines.append("error    " + LogText.printable(execution.failureText))
       lines.append("failed   " + LogText.printable(Table.cut(part.text, to: 500)))
       // A part that was rejected or has expired never ran, so it has no log.
       let command = part.endReason == "REFUSED" || part.state == .expired ? "execution get" : "logs"

@@ -169,6 +169,7 @@ struct ExecutionRequeue: ClusterCommand {
       let confirmed = try await confirmPlans(selection, payload: payload, on: cluster)
       let answer = try await requeue(
         selection, options.dryRun, payload: payload, confirmed: confirmed, on: cluster)
+      Terminal.warn(answer.repetitionWarnings)
       guard wait, let id = answer.items.first?.requeuedAs, !id.isEmpty else {
         return try report(answer, on: cluster)
       }
@@ -237,9 +238,12 @@ struct ExecutionRequeue: ClusterCommand {
       Terminal.isOutputTerminal, Terminal.isErrorTerminal
     else { return [] }
     let listed = try await requeue(selection, true, payload: payload, on: cluster)
+    Terminal.warn(listed.repetitionWarnings)
     if listed.repeatsWork {
       Terminal.printError(listed.planLines.joined(separator: "\n"))
       try options.confirmation.ask("repeat parts that have already completed")
+    } else if listed.items.contains(where: { $0.plan != nil && !$0.requeuedBefore.isEmpty }) {
+      try options.confirmation.ask("repeat the work of the earlier requeue")
     }
     return listed.items.compactMap { $0.plan?.fingerprint }
   }
@@ -281,6 +285,13 @@ struct ExecutionRequeue: ClusterCommand {
 extension RequeueExecutionsResponse {
   fileprivate var repeatsWork: Bool {
     items.contains { $0.plan?.parts.contains(where: \.repeatsWork) == true }
+  }
+
+  fileprivate var repetitionWarnings: [String] {
+    items.filter { !$0.requeuedBefore.isEmpty && $0.error == nil }.map {
+      "\($0.execution) was already requeued as \($0.requeuedBefore), whose work this requeue repeats: "
+        + "to continue that run, requeue it instead"
+    }
   }
 
   fileprivate var planLines: [String] {
