@@ -119,6 +119,9 @@ class Content(NoticeCase):
         self.assertRegex(mail.text, f"Link: .*/executions/{run}\n")
         self.assertRegex(mail.text, r"41\n +42")
         self.assertIn(f"'clusterctl execution requeue {run}'", mail.text)
+        (listed,) = self.notices("job=two-steps&recipient=flow@example.org")
+        self.assertEqual(listed["health"]["execution"], listed["execution"])
+        self.assertNotEqual(listed["execution"], run)
         self.ctl("job get two-steps", f"'clusterctl execution requeue {run}'")
 
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):

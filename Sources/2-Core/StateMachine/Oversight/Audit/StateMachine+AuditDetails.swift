@@ -37,7 +37,7 @@ extension StateMachine {
     if command.kind == .applyJobs {
       slots = (try? prunedJobs(command.request())) ?? []
     } else if let items = try? scope(of: command).items, let item = items.first {
-      if item.kind == .execution, items.allSatisfy({ $0.name == item.name }) {
+      if item.kind == .execution, items.allSatisfy({ $0.name == item.name || $0.kind == .queue }) {
         start.details.job = item.target.name
         start.details.execution = RecordID(text: item.name) ?? .none
       } else if item.kind == .module, let index = modules.index(nameOrID: item.name) {

@@ -61,7 +61,7 @@ extension JobHealth {
         : "Read the run's log with 'clusterctl logs"
       let again =
         (flow ?? (host.isEmpty ? execution : nil))
-        .map { "run the failed parts again with 'clusterctl execution requeue \($0)'" }
+        .map { "repeat the failed work with 'clusterctl execution requeue \($0)'" }
         ?? "run the job again with 'clusterctl run \(job)'"
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",

@@ -66,6 +66,9 @@ extension StateMachine {
 
   private func view(ofNotice serial: UInt64, _ visibility: Visibility) -> JobNotice {
     var notice = noticeState.outboxes.notices[serial] ?? JobNotice()
+    // The stored health names the whole flow for the message's link, but the API names the failed part.
+    let part = notice.execution
+    if notice.health?.reason == .lastRunFailed { notice.health?.execution = part }
     // The changes of a flow include those to the job of its failed step.
     notice.changes?.changes.removeAll { !shows(job: $0.job, to: visibility) }
     guard notice.endTime == nil, notice.state != .rejected,
