@@ -84,6 +84,30 @@ import Units
     #expect(node.finished(id) == nil)
   }
 
+  @Test(arguments: OwnParts.allCases, ["state = BLOCKED", "state = PENDING", "state != RUNNING"])
+  func cancellingWaitingWorkSparesOnlyAStartedRun(parts: OwnParts, filter: String) throws {
+    var node = SingleNode.rollingOut(parts)
+    let spec = OperationSpec(.cancel, where: filter)
+    let idle = try node.newExecution("f")
+    try node.settleFlows()
+    try node.runToEnd(spec)
+    try node.settleFlows()
+    let started = try node.newExecution("f")
+    try node.settleFlows()
+    // The first part starts after the leader has selected the run.
+    let operation = try node.start(spec)
+    let step = try #require(node.nextStep(of: operation))
+    let first = try node.startPart()
+    node.propose(.operationStep, step)
+    #expect(try node.proceed(operation).done == 0)
+    node.complete(first)
+    try node.settleFlows()
+    #expect(try node.runToEnd(spec).total == 0)
+    node.complete(try node.startPart())
+    try node.settleFlows()
+    #expect([idle, started].map { node.finished($0)?.state } == [.cancelled, .completed])
+  }
+
   @Test func cancellingByFilterLetsTheCleanupFinish() throws {
     var node = SingleNode.rollingOut(.commandSteps) { $0.steps[1].when = .always }
     _ = try node.newExecution("f")

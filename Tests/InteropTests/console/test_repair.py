@@ -60,6 +60,8 @@ class Repair(ConsoleTest):
         self.first("job = migrate AND state = RUNNING")
         later = self.site.enqueue("migrate", delay="3600s")
         self.open("/executions?state=waiting&job=migrate")
+        self.sees("This page omits 1 running flow")
+        self.assertEqual(self.main.locator("tbody tr").count(), 1)
         self.press("Cancel all…", "Cancel executions")
         self.site.wait(later, "CANCELLED")
         found = self.site.get(f"/executions/{run}")

@@ -347,6 +347,8 @@ public struct VersionRule: Sendable {
   public static let plannedRequeues = VersionRule(since: .v11)
   /// An execution records that its request or schedule chose its queue, and a requeue keeps that queue.
   public static let requeueKeepsQueue = VersionRule(since: .v11)
+  /// A cancellation of waiting work skips a flow that has started since the leader selected it.
+  public static let cancellationSparesFlows = VersionRule(since: .v11)
   /// The cluster's outcomes per minute omit the parts of a run, as those of each job do.
   public static let clusterCountsWholeRuns = VersionRule(since: .v11)
   /// A change to a job's keys warns about the live executions, which keep their old keys.

@@ -21,16 +21,35 @@ extension StateMachine {
     return isSpared
   }
 
+  /// Returns whether a cancellation of waiting work leaves the execution alone, because a part of its
+  /// flow has started. Unless `states` includes BLOCKED, it may still remove single children, and single
+  /// hosts or items while others run. `started` and `busy` cache the answers for flows.
+  func isSparedByCancellation(
+    _ slot: Int32, of states: UInt8, _ started: inout [RecordID: Bool],
+    _ busy: inout [RecordID: Bool]
+  ) -> Bool {
+    let top = top(of: executions[slot].id)
+    guard flows[top] != nil else { return false }
+    if started[top] == nil { started[top] = hasBegunWork(top, needsAttempt: true) }
+    guard started[top] == true else { return false }
+    let parent = executions[slot].options.flow?.parent ?? RecordID.none
+    if states & LiveBrief.blocked != 0 || flows[parent]?.source.kind == .steps { return true }
+    guard let run = run(ofPart: executions[slot]) else { return false }
+    if busy[run] == nil { busy[run] = hasRunningPart(run) }
+    return busy[run] == false
+  }
+
   /// Returns whether an execution has started, or its flow has begun. A flow of children begins as
   /// soon as it is created, even in a paused queue, so it counts only once the parent or a child
-  /// has started.
-  func hasBegunWork(_ id: RecordID) -> Bool {
+  /// has started. With `needsAttempt`, that applies to every flow.
+  func hasBegunWork(_ id: RecordID, needsAttempt: Bool = false) -> Bool {
     if let slot = executions.slot(of: id), executions[slot].attempt > 0 { return true }
     guard hasBegunFlow(id), let flow = flows[id] else { return false }
-    return flow.source.kind != .children
+    return flow.source.kind != .children && !needsAttempt
       || flow.members.contains {
         $0.status == .open
-          ? hasBegunWork($0.execution) : $0.status == .ended && !$0.isKept && $0.state != .cancelled
+          ? hasBegunWork($0.execution, needsAttempt: needsAttempt)
+          : $0.status == .ended && !$0.isKept && $0.state != .cancelled
       }
   }
 

@@ -92,9 +92,9 @@ public struct OperationSpec: Hashable, Sendable {
     case .cancel:
       selection.keepStates { !$0.isTerminal }
       // A flow in progress is BLOCKED, but is not among the waiting work that this filter means.
-      selection.sparesBegunFlows =
-        Set(selection.states).subtracting([.delayed]) == [.pending, .blocked]
-        && !selection.namesParts
+      selection.sparesStartedFlows =
+        !selection.states.contains(.running) && !selection.namesParts
+        && selection.alternatives(.approval).isEmpty
     case .purge, .reprioritize:
       selection.queue = subject
       selection.sparesBegunFlows = kind == .purge

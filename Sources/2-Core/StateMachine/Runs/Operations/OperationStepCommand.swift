@@ -15,6 +15,8 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// Whether a cancellation extends from a host, an item or a command step to its run. Used from
   /// machine version 10 on.
   var cancelsRuns = false
+  /// Whether a cancellation skips the flows that have started meanwhile. From machine version 11 on.
+  var sparesStartedFlows = false
   /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
   var definitions = KeptDefinitions()
@@ -35,8 +37,9 @@ public struct OperationStepCommand: Hashable, Sendable {
     set { last = RecordID(UInt64(clamping: newValue.microseconds)) }
   }
 
-  /// The bit for `cancelsRuns` in the encoded byte of `liveStates`.
+  /// The bits for `cancelsRuns` and `sparesStartedFlows` in the encoded byte of `liveStates`.
   private static let cancelsRunsMark: UInt8 = 0x80
+  private static let sparesMark: UInt8 = 0x40
 
   struct Requeue: Hashable, Sendable {
     var source: RequeueSource
@@ -60,7 +63,9 @@ public struct OperationStepCommand: Hashable, Sendable {
     record.flag(tally != nil)
     tally?.write(to: &record)
     record.numbers(executions.map(\.rawValue))
-    record.byte(liveStates | (cancelsRuns ? Self.cancelsRunsMark : 0))
+    record.byte(
+      liveStates | (cancelsRuns ? Self.cancelsRunsMark : 0)
+        | (sparesStartedFlows ? Self.sparesMark : 0))
     record.number(requeues.count)
     for item in requeues {
       item.source.write(to: &record, format)
@@ -90,7 +95,9 @@ public struct OperationStepCommand: Hashable, Sendable {
     if record.flag() { tally = Tally(from: &record) }
     executions = record.numbers().map { RecordID($0) }
     let states = record.byte()
-    (liveStates, cancelsRuns) = (states & ~Self.cancelsRunsMark, states & Self.cancelsRunsMark != 0)
+    liveStates = states & ~(Self.cancelsRunsMark | Self.sparesMark)
+    cancelsRuns = states & Self.cancelsRunsMark != 0
+    sparesStartedFlows = states & Self.sparesMark != 0
     requeues = (0..<record.items()).map { _ in
       Requeue(
         source: RequeueSource(from: &record, format), jobVersion: record.number(),

@@ -139,11 +139,13 @@ extension StateMachine {
     let cancelsRuns =
       version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .cancel
       && !selection.namesParts
+    let spares = selection.sparesStartedFlows && version.follows(.cancellationSparesFlows)
     return plan.begin(
       ExecutionSearch.Goal(maximum: maximum) { result in
         var step = empty
         step.executions = result.matches.map(\.id)
         (step.liveStates, step.cancelsRuns) = (selection.liveStates, cancelsRuns)
+        step.sparesStartedFlows = spares
         (step.last, step.isFinal) = (result.next, result.next == .none)
         return .answer(step.encoded())
       })

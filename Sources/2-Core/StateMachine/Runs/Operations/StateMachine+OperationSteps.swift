@@ -65,12 +65,14 @@ extension StateMachine {
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
     let isPurge = version.follows(.operationsCoverWholeRuns) && operation.spec.kind == .purge
-    var begun: [RecordID: Bool] = [:]
+    let spares = step.sparesStartedFlows && version.follows(.cancellationSparesFlows)
+    var (begun, busy) = ([RecordID: Bool](), [RecordID: Bool]())
     for id in step.executions {
       let slot = executions.slot(of: id)
       if let slot,
         executions[slot].briefState & step.liveStates == 0
           || isPurge && isSparedByPurge(slot, known: &begun)
+          || spares && isSparedByCancellation(slot, of: step.liveStates, &begun, &busy)
           || operation.spec.kind == .cancel && !step.cancelsRuns
             && isCleanupPart(executions[slot].options.flow)
       {

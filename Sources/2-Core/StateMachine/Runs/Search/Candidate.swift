@@ -39,7 +39,7 @@ struct Candidate: Sendable {
   /// Whether a required record is missing, which means that the execution was deleted during the
   /// search.
   private(set) var isGone = false
-  /// Whether the search is for a purge, and the execution belongs to a flow that has begun.
+  /// Whether a purge or a cancellation leaves the execution alone, because its flow is in progress.
   var isSpared = false
   private(set) var parts: Parts = []
   private var liveBox: Box<LiveExecution.Decoded>?

@@ -63,6 +63,8 @@ struct ExecutionFilter: Sendable {
   var onlyDeadLetters = false
   var excludesRequeued = false
   var sparesBegunFlows = false
+  /// Set for a cancellation of waiting work. See `isSparedByCancellation`.
+  var sparesStartedFlows = false
   var excludesOwnParts = false
   /// Whether a completed execution matches only if it is a flow with failed parts.
   var requiresFailure = false

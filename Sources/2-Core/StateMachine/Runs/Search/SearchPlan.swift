@@ -222,7 +222,8 @@ extension StateMachine {
       executions, maximum: plan.filter.isDecidedInMemory ? min(maximum + 1, limit) : limit)
     plan.isLiveComplete = found.isComplete
     let (namesRunner, sparesBegunFlows) = (plan.filter.namesRunner, plan.filter.sparesBegunFlows)
-    var begun: [RecordID: Bool] = [:]
+    let cancelled = plan.filter.sparesStartedFlows ? plan.filter.liveStates : nil
+    var (begun, busy) = ([RecordID: Bool](), [RecordID: Bool]())
     plan.live = found.slots.map { slot in
       var candidate = Candidate(
         executions[slot], job: jobs[job: executions[slot].job].id,
@@ -232,6 +233,9 @@ extension StateMachine {
           Candidate.Runner(worker: sessions[index].name, host: hostLabel(of: slot)))
       }
       if sparesBegunFlows { candidate.isSpared = isSparedByPurge(slot, known: &begun) }
+      if let cancelled {
+        candidate.isSpared = isSparedByCancellation(slot, of: cancelled, &begun, &busy)
+      }
       return candidate
     }
   }

@@ -149,8 +149,8 @@ enum BulkAction: String, CaseIterable, Sendable {
       case .cancel:
         """
         Waiting executions are cancelled immediately. Running processes receive SIGTERM, \
-        followed by SIGKILL if they do not exit. A filter for all waiting states spares the flows \
-        that have begun, but a filter for blocked executions cancels them.
+        followed by SIGKILL if they do not exit. A filter for waiting or blocked executions spares \
+        the flows in which a part has started.
         """
       case .discard:
         """

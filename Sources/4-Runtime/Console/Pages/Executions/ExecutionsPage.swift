@@ -14,8 +14,14 @@ enum ExecutionsPage {
       ListExecutionsRequest(
         pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter,
         orderBy: query.isOldestFirst ? "create_time asc" : ""), visit)
+    let isWaitingView = FilterText.terms(of: listing.filter).contains(FilterText.waiting)
+    let shown = list.executions.filter { !isWaitingView || !$0.isRunningFlow }
+    let omitted = list.executions.count - shown.count
+    let blocked = FilterText.replacingState(in: listing.filter, with: "state = BLOCKED")
+    let flows = HTML.link("\(omitted.of("running flow"))", .executions(where: blocked))
+    let omission: HTML = omitted == 0 ? "" : "<p>This page omits \(flows).</p>"
     var rows = table(
-      try await visit.withReasons(list.executions), within: query.typed, at: first, changes: .held,
+      try await visit.withReasons(shown), within: query.typed, at: first, changes: .held,
       visit)
     rows.order = (query.isOldestFirst ? "create_time" : "create_time desc", first)
     let possible = BulkAction.allCases.filter { action in
@@ -51,6 +57,7 @@ enum ExecutionsPage {
           list.note, noun: "execution", found: list.executions.count,
           further: later.with("page", list.nextPageToken)),
         isUnfinished && rows.isEmpty ? "" : rows.html(ifEmpty: nothing(query, listing, visit)),
+        omission,
         listing.pager(isUnfinished && rows.isEmpty ? "" : list.nextPageToken, list.note),
       ])
   }
