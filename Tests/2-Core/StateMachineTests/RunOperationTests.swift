@@ -163,6 +163,19 @@ import Units
     for _ in 0..<2 { node.complete(try node.startPart()) }
   }
 
+  @Test func requeueCountsNeitherStepsNorOneOffCommands() throws {
+    var node = SingleNode()
+    node.singleTryJobs("a")
+    node.flowJob("f", ["a": []])
+    _ = try node.newExecution("f")
+    #expect(node.send(.runCommand, RunCommandRequest(command: "true")).isSuccess)
+    try node.settleFlows()
+    #expect(try node.runToEnd(OperationSpec(.cancel, where: "state:*")).total == 3)
+    try node.settleFlows()
+    let operation = try node.runToEnd(OperationSpec(.requeue, where: "state = CANCELLED"))
+    #expect((operation.total, operation.done) == (1, 1))
+  }
+
   @Test func requeueWithAnotherPayloadTakesItsKeyFromThatPayload() throws {
     var node = SingleNode.deduplicating(.keep)
     let id = try node.ask("1", key: 1).execution

@@ -102,7 +102,7 @@ public struct OperationSpec: Hashable, Sendable {
     case .discard: selection.onlyDeadLetters = true
     case .requeue:
       selection.keepStates { $0.isTerminal && !(failedOnly && $0 == .cancelled) }
-      (selection.requiresFailure, selection.excludesOwnParts) = (failedOnly, true)
+      (selection.requiresFailure, selection.onlyRequeueable) = (failedOnly, true)
       // Repeating the request with the same filter must not run the same work again.
       selection.excludesRequeued = true
     case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }

@@ -66,6 +66,8 @@ struct ExecutionFilter: Sendable {
   /// Set for a cancellation of waiting work. See `isSparedByCancellation`.
   var sparesStartedFlows = false
   var excludesOwnParts = false
+  /// Excludes one-off commands, and the parts of flows, which only their parent's requeue repeats.
+  var onlyRequeueable = false
   /// Whether a completed execution matches only if it is a flow with failed parts.
   var requiresFailure = false
   /// The states in which an execution may match.
@@ -136,7 +138,7 @@ struct ExecutionFilter: Sendable {
   var parts: Candidate.Parts {
     var parts = filter.terms.reduce(Candidate.Parts()) { $0.union($1.executionField.parts) }
     if !queue.isEmpty || !schedule.isEmpty { parts.insert(.creation) }
-    if excludesOwnParts || runner != nil { parts.insert(.creation) }
+    if excludesOwnParts || onlyRequeueable || runner != nil { parts.insert(.creation) }
     if requiresFailure { parts.insert(.state) }
     if onlyDeadLetters { parts.insert(.deadLetter) }
     if excludesRequeued { parts.insert(.requeueLink) }
@@ -184,6 +186,14 @@ struct ExecutionFilter: Sendable {
       return false
     }
     if excludesOwnParts, fails(execution.creation.map { !$0.options.isOwnPart }) { return false }
+    if onlyRequeueable,
+      fails(
+        execution.creation.map {
+          !$0.options.isChild && $0.jobName != OneOffJob.name(for: execution.job)
+        })
+    {
+      return false
+    }
     if fails(filter.verdict { value($0, of: execution) }) { return false }
     return isOpen ? nil : true
   }

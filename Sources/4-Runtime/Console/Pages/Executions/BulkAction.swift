@@ -42,7 +42,10 @@ enum BulkAction: String, CaseIterable, Sendable {
   func matching(_ visit: RequestContext) async throws -> Form {
     var form = form(
       [Field("filter", "Filter").required], visit, back: .executions(where: visit.input["filter"]))
-    if self == .requeue { form.about += " Executions that were already run again are skipped." }
+    if self == .requeue {
+      form.about +=
+        " It skips one-off commands, parts of flows, and executions that already have a rerun."
+    }
     let typed = TypedSearch(form["filter"]).filter()
     // An empty filter must stay empty, so that the node rejects it.
     let spares = self == .requeue && leavesOut(.completed, form.values) && !typed.isEmpty
