@@ -43,6 +43,21 @@ class Repair(ConsoleTest):
             self.press(button)
             self.assertNotEqual(self.first("job = pay"), theirs)
 
+    def test_simultaneous_submissions_start_one_rerun(self):
+        self.create("refund", command="false")
+        failed = self.site.enqueue("refund", "FAILED")
+        self.open(f"/executions/{failed}/requeue")
+        # The contents differ, so that no idempotency key can merge the submissions.
+        submit = """form => Promise.all(["", "true"].map(async keep => {
+          const body = new URLSearchParams(new FormData(form));
+          body.set("keep_definition", keep);
+          return (await fetch(form.action, { method: "POST", body })).url;
+        }))"""
+        pages = self.main.locator("form[data-form]").evaluate(submit)
+        rerun, *others = (one["id"] for one in self.site.executions("job = refund"))
+        self.assertEqual(others, [failed])
+        self.assertEqual(pages, [f"{self.site.url}/executions/{rerun}"] * 2)
+
     def test_a_rerun_keeps_the_queue_and_the_time_of_its_schedule(self):
         self.create("dump", command="false")
         self.site.schedule("dump", "yearly", "0 3 1 3 *", queue="backups")

@@ -116,20 +116,21 @@ enum BulkAction: String, CaseIterable, Sendable {
       let plans: HTML = hasFlows ? try await visit.requeuePreview(request(selection, values)) : ""
       return summary(total, parts) + (table.isEmpty ? "" : table.html) + plans
     }
-    return form.submits(title) { values in
-      if SeenReruns.areOutdated(values) { return .done(SeenReruns.notice, at: .executions) }
+    return form.submits(title) { [found] values in
       guard !selection.ids.isEmpty else {
         throw Failure.field(
           self == .requeue ? "completed" : "id", .fieldInvalid,
           "the action applies to none of the selected executions")
       }
-      let done =
-        self == .requeue
-        ? try await UInt64(
-          visit.requeueAsListed(request(selection, values), hasFlows: hasFlows).items.count)
-        : try await start(selection, values, isDryRun: false, visit).done
-      let past = self == .requeue ? "Reran" : self == .cancel ? "Cancelled" : "Dismissed"
-      return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
+      return try await SeenReruns.ifUnchanged(self == .requeue ? found : [], visit) {
+        let done =
+          self == .requeue
+          ? try await UInt64(
+            visit.requeueAsListed(request(selection, values), hasFlows: hasFlows).items.count)
+          : try await start(selection, values, isDryRun: false, visit).done
+        let past = self == .requeue ? "Reran" : self == .cancel ? "Cancelled" : "Dismissed"
+        return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
+      }
     }
   }
 

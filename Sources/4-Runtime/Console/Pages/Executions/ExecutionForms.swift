@@ -53,13 +53,13 @@ enum ExecutionForms {
       }
     }
     return form.submits("Run again") { values in
-      if SeenReruns.areOutdated(values) {
-        return .done(SeenReruns.notice, at: .execution(execution.requeuedAs))
+      try await SeenReruns.ifUnchanged([execution], visit) {
+        let answer = try await visit.requeueAsListed(
+          makeRequest(values), hasFlows: execution.mayHaveParts)
+        return .done(
+          "Started a new execution.", at: .execution(answer.items.first?.requeuedAs ?? execution.id)
+        )
       }
-      let answer = try await visit.requeueAsListed(
-        makeRequest(values), hasFlows: execution.mayHaveParts)
-      return .done(
-        "Started a new execution.", at: .execution(answer.items.first?.requeuedAs ?? execution.id))
     }
   }
 

@@ -42,7 +42,12 @@ extension RequestContext {
     {
       request.fingerprints = ["none"]
     }
-    return try await write(Methods.ExecutionService.requeueExecutions, request)
+    // Forms that showed the same reruns share an idempotency key, even on different nodes.
+    let answer: RequeueExecutionsResponse = try await node.write(
+      Methods.ExecutionService.requeueExecutions, request,
+      form: input.value(SeenReruns.name) ?? input[Form.keyName])
+    warnings.add(answer.answerWarnings)
+    return answer
   }
 
   private func plannedItems(_ request: RequeueExecutionsRequest) async throws
@@ -54,16 +59,4 @@ extension RequestContext {
       Methods.ExecutionService.requeueExecutions, request)
     return answer.items.filter { $0.plan != nil }
   }
-}
-
-/// Keeps two people who repair the same failure from running its work twice.
-enum SeenReruns {
-  static let notice =
-    "Nothing more was started, because a rerun was created after you opened the form."
-
-  static func field(_ executions: [Execution]) -> Field {
-    .hidden("_reruns", FormValues.fingerprint(executions.map(\.requeuedAs).joined()))
-  }
-
-  static func areOutdated(_ values: FormValues) -> Bool { values.changed.contains("_reruns") }
 }
