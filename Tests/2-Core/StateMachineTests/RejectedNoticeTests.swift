@@ -57,6 +57,34 @@ import Units
     try node.continueReloaded()
   }
 
+  @Test(
+    arguments: [(1, JobNotice.State.rejected), (24, .waiting), (73, .discarded)],
+    ["notices", "disk"])
+  func aWarningAboutRejectedOutputRetriesOrDiscardsIt(
+    after: (hours: Int, state: JobNotice.State), check: String
+  ) throws {
+    var (node, output) = (SingleNode.notifying(), ApplyOutput())
+    node.createChannel(NoticeChannel(name: "all", url: "https://h", allJobs: true))
+    let now = node.clock
+    let notice = JobNotice(kind: .output, time: now, count: 1, firstTime: now)
+    node.machine.noticeState.outboxes.add(notice, for: SingleNode.ops, at: now, &output)
+    for _ in 0..<2 {
+      let sealed = node.sealMessage()
+      reject(try #require(sealed), &node)
+    }
+    node.tick(after: .hours(Int64(after.hours)))
+    node.machine.raise(ClusterFinding(check: check, subject: "", isSevere: true), &output)
+    node.idle(for: .minutes(2))
+    let sealed = node.sealMessage(for: "all")
+    let warning = try #require(sealed)
+    node.settleMessage(warning, error: "timeout")
+    #expect(states(node).first == .rejected)
+    node.settleMessage(warning)
+    let expected = check == "notices" ? after.state : .rejected
+    #expect(states(node).first == expected)
+    #expect(node.machine.noticeStatistics.blocked.isEmpty == (expected != .rejected))
+  }
+
   @Test func aRetrySendsRejectedNotificationsInFullAndInOrder() throws {
     var node = SingleNode.notifying()
     node.runOnce(succeeds: false)

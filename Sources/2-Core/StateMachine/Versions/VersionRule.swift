@@ -349,6 +349,8 @@ public struct VersionRule: Sendable {
   public static let requeueKeepsQueue = VersionRule(since: .v11)
   /// A cancellation of waiting work skips a flow that has started since the leader selected it.
   public static let cancellationSparesFlows = VersionRule(since: .v11)
+  /// Rejected output is retried with each daily warning about it, and discarded after three days.
+  public static let rejectedOutputExpires = VersionRule(since: .v11)
   /// The cluster's outcomes per minute omit the parts of a run, as those of each job do.
   public static let clusterCountsWholeRuns = VersionRule(since: .v11)
   /// A change to a job's keys warns about the live executions, which keep their old keys.

@@ -218,6 +218,20 @@ struct OutboxTable: Sendable {
     return serials.count
   }
 
+  /// Retries rejected output, which no later notification supersedes, or discards it after three days.
+  mutating func retryOutput(of recipient: String, at time: Instant, _ output: inout ApplyOutput) {
+    for (key, serial) in self[recipient].rejected.sorted(by: { $0.value < $1.value }) {
+      let age = time - (notices[serial]?.time ?? time)
+      guard key.isOutput, age >= .hours(12) else { continue }
+      self[recipient].rejected[key] = nil
+      if age < .hours(72) {
+        requeue(serial, at: time, &output)
+      } else {
+        end(serial, as: .discarded, tries: notices[serial]?.tries ?? 0, at: time, &output)
+      }
+    }
+  }
+
   /// Forwards the notifications that were waiting under a channel's name to its email addresses.
   mutating func forward(
     _ channel: String, to addresses: [String], at time: Instant, _ output: inout ApplyOutput

@@ -163,7 +163,17 @@ extension StateMachine {
     let delay = max(backoff, command.retryDelay)
     var command = command
     if !version.follows(.rejectedMessages) { command.isRejected = false }
+    let sent = noticeState.outboxes.byRecipient[command.recipient]?.sending ?? []
     noticeState.outboxes.settle(command, at: time, delay: delay, &output)
+    // Output is given up only when somebody has received a warning about its route.
+    let warnings = sent.compactMap { noticeState.outboxes.notices[$0] }
+      .filter { $0.kind == .cluster && $0.state == .delivered }.compactMap { $0.incident?.id }
+    if !warnings.isEmpty, version.follows(.rejectedOutputExpires) {
+      for recipient in noticeState.outboxes.byRecipient.keys.sorted()
+      where warnings.contains("notices/\(noticeState.route(to: recipient))") {
+        noticeState.outboxes.retryOutput(of: recipient, at: time, &output)
+      }
+    }
     if command.error != nil, command.tries == 0 { escalateAlerts(of: command.recipient, &output) }
     return .success([])
   }
