@@ -95,7 +95,7 @@ import Units
     let body = RequeueCommand(sources: [try KeepingTests.source(node, id)]).encoded()
     let outcome = node.apply([Command(CommandHeader(.requeue, principal: "bob"), body: body)])[0]
     #expect(outcome.isSuccess == queues.contains("own"))
-    if outcome.isSuccess { #expect(node.audited.last?.execution.isEmpty == false) }
+    if outcome.isSuccess { #expect(node.audited.last?.details?.value.job == "a") }
   }
 
   @Test(arguments: [false, true])

@@ -170,7 +170,7 @@ extension StateMachine {
       .filter { $0.kind == .cluster && $0.state == .delivered }.compactMap { $0.incident?.id }
     if !warnings.isEmpty, version.follows(.rejectedOutputExpires) {
       for recipient in noticeState.outboxes.byRecipient.keys.sorted()
-      where warnings.contains("notices/\(noticeState.route(to: recipient))") {
+      where warnings.contains(IncidentID("notices/\(noticeState.route(to: recipient))").text) {
         noticeState.outboxes.retryOutput(of: recipient, at: time, &output)
       }
     }
