@@ -224,6 +224,17 @@ struct LogArchiveTests {
     #expect(["one", "two"].map { node.machine.secrets[$0]?.definition.noJobs } == [true, false])
   }
 
+  @Test(arguments: [("one", true), ("two", true), ("unused", false)])
+  mutating func recreatedSecretOfTheClusterIsClosedToJobs(_ name: String, _ isClosed: Bool) {
+    use("one")
+    node.createChannel(NoticeChannel(name: "hook", urlSecret: "two"))
+    let value = SealedValue(key: KeyID(1), box: Bytes(repeating: 2, count: 40)).encoded()
+    node.send(.deleteSecret, DeleteSecretRequest(secret: name))
+    let made = node.send(
+      .createSecret, CreateSecretRequest(secret: Secret(name: name, value: value)))
+    #expect(made.message(Secret.self)?.noJobs == isClosed)
+  }
+
   @Test mutating func logsMoveWhenDueAndTinyOnesNever() throws {
     try delete(run())
     #expect(isClean && node.records(.logArchive).isEmpty)

@@ -341,6 +341,10 @@ public struct VersionRule: Sendable {
   public static let jobUnits = VersionRule(since: .v11)
   /// Whoever chose a run's time or values is its requester, and needs the rights for all that it causes.
   public static let rightsFollowWork = VersionRule(since: .v11)
+  /// An omitted job with an approval rule is never deleted to make space, which would free its name.
+  public static let omittedApprovalsAreKept = VersionRule(since: .v11)
+  /// A new secret that the cluster itself already refers to is closed to jobs.
+  public static let ownSecretsAreReserved = VersionRule(since: .v11)
   /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.
   public static let wholeRuns = VersionRule(since: .v11)
   /// A requeue plans and fixes its flow at once, and respects its schedule's overlap policy.

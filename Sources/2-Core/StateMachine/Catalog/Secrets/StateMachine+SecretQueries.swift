@@ -15,22 +15,28 @@ extension StateMachine {
 
   public func sealedSecret(named name: String) -> SealedValue? { secrets[name]?.value }
 
+  /// Describes the parts of the cluster itself that refer to a secret.
+  func ownUsers(ofSecret name: String) -> [String] {
+    var users: [String] = []
+    if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
+      users.append("notification settings")
+    }
+    for channel in noticeState.channels.all where channel.message.uses(secret: name) {
+      users.append("channel \(channel.name)")
+    }
+    let buckets = logArchive.buckets.map(\.location).filter { $0.secret == name }
+    users += Set(buckets.map(\.url)).sorted().map { "log bucket \($0)" }
+    for issuer in access.trustedIssuers where issuer.clientSecretName == name {
+      users.append("issuer \(issuer.name)")
+    }
+    return users
+  }
+
   /// Describes each job, hook, channel, issuer or setting that refers to a secret, and says whether its
   /// access to the secret is denied.
   public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
     let name = secretName(text)
-    var users: [(user: String, isRefused: Bool)] = []
-    if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
-      users.append(("notification settings", false))
-    }
-    for channel in noticeState.channels.all where channel.message.uses(secret: name) {
-      users.append(("channel \(channel.name)", false))
-    }
-    let buckets = logArchive.buckets.map(\.location).filter { $0.secret == name }
-    users += Set(buckets.map(\.url)).sorted().map { ("log bucket \($0)", false) }
-    for issuer in access.trustedIssuers where issuer.clientSecretName == name {
-      users.append(("issuer \(issuer.name)", false))
-    }
+    var users = ownUsers(ofSecret: name).map { (user: $0, isRefused: false) }
     for module in modules.modules {
       for route in module.routes where route.secret == name {
         let refusal = refusal(ofSecret: name, module: module.name, isJob: false)

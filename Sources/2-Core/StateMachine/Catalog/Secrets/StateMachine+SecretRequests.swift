@@ -17,6 +17,12 @@ extension StateMachine {
       ),
       value: try sealedValue(of: given))
     try merge(given, into: &secret, mask: [])
+    if version.follows(.ownSecretsAreReserved), given.modules.isEmpty,
+      !ownUsers(ofSecret: given.name).isEmpty,
+      jobs.order.allSatisfy({ jobVersion(of: $0, usingSecret: given.name) == nil })
+    {
+      secret.definition.noJobs = true
+    }
     try secrets.resources.checkNew(secret.name, maxCount: SecretTable.maxCount)
     if !request.validateOnly {
       secret.id = entry.nextID()

@@ -112,7 +112,9 @@ struct SecretSet: ClusterCommand {
       let keys: SecretKeys? = try? await cluster.read(
         Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
       Terminal.warn(keys?.warnings ?? [])
-      return made
+      // The request cannot express --jobs, which overrides the default for the cluster's own secrets.
+      let isOverridden = made.noJobs != secret.noJobs && settings.given.paths.contains("no_jobs")
+      return isOverridden && !dryRun ? try await update(secret, on: cluster) : made
     } catch let problem as Problem where problem.status == .data {
       // Another client may have created the secret in the meantime.
       guard (try? await Secret.get(name, on: cluster)) != nil else { throw problem }
