@@ -106,6 +106,7 @@ import Units
   }
 
   @Test func quorum() {
+    expect(["/quorum warning"], saying: "n3 impaired") { $0.members[2].isDiskFull = true }
     expect(["/quorum warning", "n3/member bad"], saying: "bring n3 back online") {
       $0.members[2].report = nil
     }
@@ -161,7 +162,7 @@ import Units
       $0.members[0].report?.applied = 48_999
     }
     expect(["n1/lag bad"]) { $0.members[0].report?.applied = 0 }
-    expect(["n1/lag warning"], saying: "40% of a snapshot") {
+    expect(["/quorum warning", "n1/lag warning"], saying: "40% of a snapshot") {
       $0.members[0].report?.applied = 0
       $0.members[0].snapshotPercent = 40
     }

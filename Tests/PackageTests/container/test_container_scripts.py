@@ -69,6 +69,7 @@ class ScriptTests(unittest.TestCase):
     def test_when_a_node_may_stop(self):
         self.stand_in("sleep", "exec /bin/sleep 0.05")
         self.stand_in("carillon-probe", '[ "$2" != n2 ] || echo "$METRICS"')
+        in_snapshot = 90000
         cases = [
             # the lag of n1, n2 …, None for one that is down; the objection; the impaired nodes
             ([0, 0, 0], None),
@@ -78,18 +79,21 @@ class ScriptTests(unittest.TestCase):
             ([20000, 0, 999], None),
             ([0, 0, 0, 0, None], None),
             ([0, 0, 0, 20000, None], "n4 has not caught up"),
+            ([in_snapshot, 0, 0], None),
+            ([0, 0, in_snapshot], "a voter is not storing new entries"),
             ([0, 0], None),
             ([], None),
             ([0, 0, 0], None, "n1"),
             ([0, 0, 0], "n3 is impaired", "n3"),
         ]
         for lags, objection, *impaired in cases:
+            unusable = len(impaired) + lags.count(in_snapshot)
             up = sum(lag is not None for lag in lags)
             lines = [
                 f"carillon_is_leader {int(bool(lags))}",
                 f"carillon_voters {len(lags)}",
                 f"carillon_voters_up {up}",
-                f"carillon_voters_tolerated {up - len(impaired) - len(lags) // 2 - 1}",
+                f"carillon_voters_tolerated {up - unusable - len(lags) // 2 - 1}",
             ]
             for number, lag in enumerate(lags, 1):
                 lines.append(f'carillon_member_up{{member="n{number}"}} {int(lag is not None)}')

@@ -41,7 +41,7 @@ extension Replica {
   }
 
   /// A voter that has not reported its level counts as normal.
-  private func level(of voter: NodeID) -> DiskLevel {
+  package func level(of voter: NodeID) -> DiskLevel {
     voter == identity.node ? space.level : leadership.level(of: voter) ?? .normal
   }
 

@@ -98,7 +98,7 @@ extension NodeReading {
     let up = voters.count(where: \.isUp)
     text.add(Family.voters, count: voters.count)
     text.add(Family.votersUp, count: up)
-    let healthy = voters.count { $0.isUp && $0.impairment == .unspecified }
+    let healthy = voters.count { $0.isUp && $0.impairment == .unspecified && $0.storesEntries }
     text.add(
       Family.votersTolerated,
       count: status.stall == nil ? max(0, healthy - (voters.count / 2 + 1)) : 0)

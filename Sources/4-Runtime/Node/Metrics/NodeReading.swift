@@ -35,6 +35,8 @@ struct NodeReading: Sendable {
     var impairment: ClusterMember.Impairment
     var lag: UInt64
     var clockOffset: TimeSpan?
+    /// False while the member's disk is full, or while it receives a snapshot.
+    var storesEntries: Bool
   }
 }
 
@@ -69,12 +71,14 @@ extension Node {
     // Two series with the same labels would invalidate the scrape, and a replacement may reuse the
     // old member's name.
     let isUnique = status.members.count { $0.name == member.name } == 1 && !member.name.isEmpty
+    let disk = replicaBox?.read { $0.level(of: member.id) }
     return NodeReading.MemberReading(
       name: isUnique ? member.name : member.name + member.id.description,
       isVoter: member.role == .voter,
       isUp: member.isConnected && member.silence ?? .zero <= Node.silenceOfDownMember,
       isSelf: member.id == id, impairment: member.impairment,
       lag: commit - min(commit, member.match.rawValue),
-      clockOffset: replicaBox?.read { $0.clockOffset(of: member.id) })
+      clockOffset: replicaBox?.read { $0.clockOffset(of: member.id) },
+      storesEntries: member.snapshotPercent == nil && disk != .critical)
   }
 }

@@ -163,6 +163,10 @@ struct Diagnosis {
         else { continue }
         members[index].impairment = known.impairment
       }
+      let full = status.members.filter { $0.disk == .critical }.map(\.id)
+      for (index, member) in own.members.enumerated() where full.contains(member.id.rawValue) {
+        members[index].isDiskFull = true
+      }
       // Only the leader knows which members are silent and which are receiving a snapshot.
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
       leaderStatus = status

@@ -19,6 +19,7 @@ struct Facts {
     var isSilent = false
     /// The progress of a snapshot that the leader is sending to the member, or 0 if there is none.
     var snapshotPercent = 0
+    var isDiskFull = false
     /// The member's impairment, according to the member itself or else to the leader.
     var impairment = ClusterMember.Impairment.unspecified
   }

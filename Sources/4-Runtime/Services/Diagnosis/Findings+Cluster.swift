@@ -23,14 +23,16 @@ extension Findings {
     let voters = facts.members.filter(\.isVoter)
     let missing = voters.filter { $0.report == nil || $0.isSilent }.map(\.name)
     let (up, majority) = (voters.count - missing.count, voters.count / 2 + 1)
-    let impaired = voters.filter { $0.impairment != .unspecified }.map(\.name)
-      .filter { !missing.contains($0) }
+    let impaired = voters.filter {
+      $0.impairment != .unspecified || $0.isDiskFull || $0.snapshotPercent > 0
+    }
+    .map(\.name).filter { !missing.contains($0) }
     let healthy = up - impaired.count
     let count =
       "\(up) of \(voters.count) voters up"
       + (impaired.isEmpty ? "" : " (\(Findings.list(impaired)) impaired)")
     let repair =
-      impaired.isEmpty ? nil : "fix the failed progress check of \(Findings.list(impaired))"
+      impaired.isEmpty ? nil : "see the progress, disk and lag checks of \(Findings.list(impaired))"
     if up < majority {
       return .bad(
         "\(facts.name) sees \(count), but writes need \(majority)",
