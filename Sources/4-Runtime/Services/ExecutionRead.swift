@@ -27,12 +27,15 @@ struct ExecutionRead {
             if request?.omitPayload != true, let parameters = job?.parameters,
               let values = parameters.values(in: execution.payload)
             {
+              let id = execution.id
+              let replaced = node.readMachine { $0.namesSetByItems(of: id) } ?? []
               // The values of an event may be invalid, and a message cannot hold NUL.
               execution.parameters = parameters.variables(for: values).map {
                 Label(
                   $0.key.withoutNUL,
                   $0.value.prefix(bytes: ParameterSchema.maxValueBytes).withoutNUL)
               }
+              execution.parameters.removeAll { replaced.contains($0.key) }
             }
             guard wantsLogs else { return call.respond(execution.encoded(), at: answer.position) }
             addLogs(to: execution, call)

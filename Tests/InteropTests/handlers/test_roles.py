@@ -58,6 +58,22 @@ class Roles(unittest.TestCase):
         self.ctl("execution", "cancel", foreign, token=token, status=MISSING)
         self.ctl("execution", "cancel", foreign)
 
+    def test_a_runner_learns_that_the_logs_of_a_step_are_hidden(self):
+        self.ctl("job", "create", "inner", "--command", "echo private")
+        self.ctl("job", "create", "outer", "--step", "inner")
+        token = self.grant("starter", "runner", "--name", "outer")
+        self.ctl("run", "outer", "--wait", token=token)
+        self.assertNotIn("hidden", self.ctl("execution", "logs", "outer"))
+        self.assertIn("are hidden", self.ctl("execution", "logs", "outer", token=token))
+
+    def test_an_approver_sees_no_value_that_an_item_replaces(self):
+        flags = "--param", "amount=1", "--param", "unit=EUR", "--approval", "admin"
+        self.ctl("job", "create", "pay", "--command", "true", *flags)
+        self.ctl("job", "create", "pay-all", "--step", "pay for-each=/payload/list")
+        self.ctl("run", "pay-all", "--payload", '{"list":[{"amount":"2"}]}')
+        eventually("the request", lambda: "unit=EUR" in self.ctl("execution", "approvals"))
+        self.assertRegex(self.ctl("execution", "approvals"), "values +unit=EUR\n +payload")
+
     def last_backup(self):
         lines = self.cluster.ctl("doctor", "-o", "json", statuses=None).splitlines()
         return next(f["finding"] for f in map(json.loads, lines) if f["check"] == "backup")

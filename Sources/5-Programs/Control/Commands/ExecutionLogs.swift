@@ -69,9 +69,15 @@ struct ExecutionLogs: ClusterCommand {
       follow
       ? try await ExecutionWaiter.wait(
         for: id, on: cluster, except: isFlow ? .children : .unspecified, print) : try await print()
-    guard !hasLines, request.parts, cluster.output == .table || cluster.output == .wide else {
-      return
+    guard request.parts, cluster.output == .table || cluster.output == .wide else { return }
+    if hasLines, part != nil { return }
+    let flow: GetFlowResponse? = try? await cluster.read(
+      Methods.ExecutionService.getFlow, GetFlowRequest(execution: id))
+    if flow?.nodes.contains(where: { $0.execution?.job == "" }) == true {
+      return Terminal.printError(
+        "the logs of some steps or children are hidden: ask for the viewer role for their jobs")
     }
+    if hasLines { return }
     Terminal.printError(
       """
       \(part.map { "no log lines of '\($0)' were found" } ?? "no log lines were found"); list the \

@@ -45,6 +45,15 @@ extension StateMachine {
     }
   }
 
+  /// Returns the names for which the items of a live step with `for_each` have their own values.
+  package func namesSetByItems(of execution: String) -> Set<String> {
+    guard let id = RecordID(text: execution), let flow = flows[id], flow.source.kind == .items,
+      !flow.source.options.isCommandStep
+    else { return [] }
+    let items = flow.members + flow.source.options.plan
+    return Set(items.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key))
+  }
+
   /// Returns the job's payload schema if the execution's payload is an item of a list, or else nothing.
   /// `Services` has not seen the items that come from a result or an event.
   func itemSchema(of slot: Int32) -> Bytes {
