@@ -261,6 +261,40 @@ extension SingleNode {
     #expect(node.shownJob("b")?.importRecord == records[1])
   }
 
+  @Test(arguments: ["", "m"])
+  mutating func restoredStepFollowsItsOwnJobThroughEveryRename(module: String) throws {
+    node.send(.applyModule, SingleNode.module("m", job: "declared"))
+    #expect(node.stepJob("f", ["a job"]) { $0.module = module }.isSuccess)
+    #expect(node.obstacle() == nil)
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "a")] }
+    let run = try node.runCommands(of: "f")
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "s", command: "s")] }
+    #expect(node.rename("b", to: "c").isSuccess)
+    #expect(node.obstacle() == nil)
+    node.requeueKeeping(run)
+    #expect(try node.drainCommands() == ["other"])
+    for (version, job) in [(UInt64(1), "c"), (2, "c"), (3, "b")] {
+      #expect(node.rollBack("f", to: version).message(Job.self)?.steps.first?.job == job)
+    }
+  }
+
+  @Test mutating func onlyAnAdminSeparatesANameFromItsApprovalRule() throws {
+    node.applyJob(#""handler":"f.sh","approval":{"by":"admin"}"#)
+    for number in 0...StateMachine.maxOmitted + 1 {
+      node.send(.applyModule, SingleNode.module("m", job: "j\(number)"))
+    }
+    #expect(["f", "j0"].map { node.machine.hiddenJob(named: $0) != nil } == [true, false])
+    node.turnAccessOn()
+    node.grant("bob", .operator)
+    #expect(node.rename(to: "j1", by: "bob").isSuccess)
+    #expect(node.rename("j1", to: "f", by: "bob").reason == .permissionDenied)
+    #expect(node.rename("j1", to: "f").message(Job.self)?.command == "v1")
+    node.revise("f", "approval") { $0.approval = Approval(by: .admin) }
+    #expect(node.rename("f", by: "bob").reason == .permissionDenied)
+    try node.expectSameAfterRestart()
+  }
+
   @Test mutating func namesInManifestsDoNotChange() {
     node.applyJob(#""steps":[{"name":"a"}]"#)
     #expect(node.obstacle() == .manifest)

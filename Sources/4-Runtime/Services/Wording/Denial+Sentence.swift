@@ -85,7 +85,7 @@ extension Denial {
     case "CancelExecution": "cancelling this execution"
     case "CancelExecutions": "cancelling several executions at once"
     case "TraceEvent": "viewing causes and effects"
-    case "RenameJob" where role == .admin: "renaming a job that a synced set defines or runs"
+    case "RenameJob" where role == .admin: "a rename that affects an approval rule or a synced set"
     case "RenameJob": "changing the name in the job and in the flows that run it"
     case "UpdateJob", "RollbackJob": "changing a job"
     case "AcknowledgeIncident": "acknowledging this incident"

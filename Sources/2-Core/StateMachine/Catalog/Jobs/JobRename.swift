@@ -13,9 +13,9 @@ struct JobRename: Hashable, Sendable {
 
 extension JobDefinition {
   /// Returns the definition of version `number` with the names that were changed after that version.
-  /// - Parameter others: new names for the steps that `renames` leave unchanged.
+  /// - Parameter successor: the current name of a step's job, if that was renamed and still exists.
   func following(
-    _ renames: [JobRename], after number: UInt64, or others: (String) -> String? = { _ in nil }
+    _ renames: [JobRename], after number: UInt64, successor: (String) -> String? = { _ in nil }
   ) -> JobDefinition {
     var (result, job, later) = (self, message, renames.filter { $0.version > number })
     for rename in later where rename.id != .none {
@@ -26,9 +26,8 @@ extension JobDefinition {
       job.importRecord = String(decoding: record, as: UTF8.self)
     }
     for (index, step) in job.steps.enumerated() where step.runsJob {
-      var name = later.reduce(step.jobName) { $0 == $1.old ? $1.new : $0 }
-      // The ids of a module job's runs do not show when its version was defined.
-      if name == step.jobName, module.isEmpty { name = others(name) ?? name }
+      let followed = later.reduce(step.jobName) { $0 == $1.old ? $1.new : $0 }
+      let name = successor(step.jobName) ?? followed
       if name != step.jobName { job.steps[index].job = name == step.name ? "" : name }
     }
     if job != message { result.resource = job.encoded() }

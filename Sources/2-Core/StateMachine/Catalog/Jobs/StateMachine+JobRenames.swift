@@ -13,8 +13,10 @@ extension StateMachine {
     try expect(request.expectedVersion, of: slot)
     let (id, old, new) = (jobs[job: slot].id, jobs[job: slot].name, request.newName)
     if let refusal = Names.refuse(job: new, "new_name", at: version) { throw refusal }
-    if let other = jobs.slot(nameOrID: new) {
-      throw .exists(.job, name: new, id: jobs[job: other].id)
+    let replaced = hiddenJob(named: new)
+    if replaced == nil, let other = jobs.slot(nameOrID: new).map({ jobs[job: $0] }) {
+      guard other.isEditable else { throw .keptWhileLive(job: new, id: other.id) }
+      throw .exists(.job, name: new, id: other.id)
     }
     if let (obstacle, name) = obstacle(toRenaming: slot, to: new) {
       let role: Access.Role = obstacle == .binding ? .admin : .viewer
@@ -25,8 +27,11 @@ extension StateMachine {
     guard changed.allSatisfy({ jobs[job: $0].renames.count < Self.maxRenames }) else {
       throw .tooMany("renames", count: Self.maxRenames + 1, maximum: Self.maxRenames)
     }
-    guard entry.room > Self.margin + changed.count * recordsPerJobChange else { throw .entryFull }
+    guard entry.room > Self.margin + (changed.count + 1) * recordsPerJobChange else {
+      throw .entryFull
+    }
     if !request.validateOnly {
+      if let replaced { deleteSuspended(job: replaced, principal: command.principal, &output) }
       for job in changed {
         let (previous, number) = (fullSnapshot(ofJob: job), jobs[job: job].number)
         let rename = JobRename(
@@ -62,12 +67,17 @@ extension StateMachine {
     }
   }
 
-  /// A rename edits the flows that run the job. Only an admin may make a syncer's files outdated.
-  func scope(renaming name: String) -> CommandScope {
+  /// A rename edits the flows that run the job. Only an admin may make a syncer's files outdated, or
+  /// separate a name from its approval rule.
+  func scope(renaming request: RenameJobRequest) -> CommandScope {
+    let name = request.job
     let own = CommandScope.Item(kind: .job, name: name, target: target(ofJob: name))
     let changed = jobs.slot(nameOrID: name).map { [$0] + flowJobs(running: own.target.name) } ?? []
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
-    return CommandScope([own]).adding(
+    let holders = [changed.first, hiddenJob(named: request.newName)].compactMap(\.self).map {
+      unnamedItem(of: $0, role: requestRules(of: $0)?.approval == nil ? nil : .admin)
+    }
+    return CommandScope([own]).adding(holders).adding(
       changed.map { unnamedItem(of: $0, role: synced.contains(jobs[job: $0].owner) ? .admin : nil) }
     )
   }

@@ -41,6 +41,11 @@ extension StateMachine {
     }
   }
 
+  /// Returns the suspended job that is deleted if another job takes this name.
+  func hiddenJob(named name: String) -> Int32? {
+    jobs.slot(named: name).flatMap { jobs[job: $0].isHidden ? $0 : nil }
+  }
+
   /// Permanently deletes a suspended job. Its ended executions stay until retention deletes them.
   mutating func deleteSuspended(job slot: Int32, principal: String, _ output: inout ApplyOutput) {
     removeSchedules(of: slot, principal: nil, &output)
@@ -55,7 +60,7 @@ extension StateMachine {
     let kept = jobs.order.filter {
       jobs[job: $0].module == module && jobs[job: $0].deletion == .omitted
         && !jobs[job: $0].isInUse
-    }
+    }.filter { !version.follows(.omittedApprovalsAreKept) || requestRules(of: $0)?.approval == nil }
     guard kept.count > StateMachine.maxOmitted else { return }
     let oldest = kept.sorted {
       (jobs[job: $0].updated, jobs[job: $0].id) < (jobs[job: $1].updated, jobs[job: $1].id)

@@ -8,6 +8,8 @@ struct KeptDefinitions: Hashable, Sendable {
     var job: RecordID
     var number: UInt64
     var definition: JobDefinition
+    /// See `RevisionRecord.namedAt`.
+    var namedAt = RecordID.none
   }
 
   /// The approximate limit on the size of the definitions in one command.
@@ -19,8 +21,8 @@ struct KeptDefinitions: Hashable, Sendable {
 
   init() {}
 
-  subscript(job: RecordID, number: UInt64) -> JobDefinition? {
-    items.first { $0.job == job && $0.number == number }?.definition
+  subscript(job: RecordID, number: UInt64) -> Item? {
+    items.first { $0.job == job && $0.number == number }
   }
 
   /// Reads the wanted versions in order, until their size reaches the limit. `next` also receives the
@@ -41,7 +43,10 @@ struct KeptDefinitions: Hashable, Sendable {
         guard bytes < maxBytes else { return next(kept, item.index) }
         let definition = revision.snapshot.definition
         bytes += definition.resource.count + definition.config.count
-        kept.items.append(Item(job: revision.job, number: revision.number, definition: definition))
+        kept.items.append(
+          Item(
+            job: revision.job, number: revision.number, definition: definition,
+            namedAt: revision.namedAt))
       }
       return next(kept, wanted.count)
     }
@@ -51,6 +56,11 @@ struct KeptDefinitions: Hashable, Sendable {
     record.number(items.count)
     for item in items {
       record.id(item.job)
+      // No version has the number 0, so it marks the field that machine version 10 lacks.
+      if item.namedAt != .none {
+        record.number(UInt64(0))
+        record.id(item.namedAt)
+      }
       record.number(item.number)
       item.definition.write(to: &record)
     }
@@ -58,7 +68,10 @@ struct KeptDefinitions: Hashable, Sendable {
 
   init(from record: inout RecordReader) {
     items = (0..<record.items()).map { _ in
-      Item(job: record.id(), number: record.number(), definition: JobDefinition(from: &record))
+      let (job, first): (RecordID, UInt64) = (record.id(), record.number())
+      let (namedAt, number) = first == 0 ? (record.id(), record.number()) : (RecordID.none, first)
+      return Item(
+        job: job, number: number, definition: JobDefinition(from: &record), namedAt: namedAt)
     }
   }
 }
@@ -131,8 +144,10 @@ extension StateMachine {
       return nil
     }
     let known = (jobs.version(number, of: job) ?? same).map { jobs[version: $0].definition }
-    let stored = options.definitions[id, number]?.following(jobs[job: job].renames, after: number) {
-      jobs.directory.renamed.successor(of: $0, since: command.sources[index].execution)
+    let stored = options.definitions[id, number].map { item in
+      item.definition.following(jobs[job: job].renames, after: number) {
+        jobs.directory.renamed.successor(of: $0, since: item.namedAt)
+      }
     }
     guard let definition = known ?? stored else { throw gone }
     let name = jobs[job: job].name

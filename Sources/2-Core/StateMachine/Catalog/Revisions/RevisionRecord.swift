@@ -76,6 +76,8 @@ struct RevisionRecord: Sendable {
   var cause = JobRevision.Cause.unspecified
   var restored: UInt64 = 0
   var commit = ""
+  /// Renames with a lower id came before this version. It is `none` if no job had been renamed.
+  var namedAt = RecordID.none
   var snapshot: JobSnapshot
   var previous: JobSnapshot?
 
@@ -106,12 +108,14 @@ struct RevisionRecord: Sendable {
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
     let hasSchedules = (snapshot.schedules ?? previous?.schedules) != nil
-    record.byte((hasSchedules ? 2 : 1) | (commit.isEmpty ? 0 : 4))
+    let extras: UInt8 = (commit.isEmpty ? 0 : 4) | (namedAt == .none ? 0 : 8)
+    record.byte((hasSchedules ? 2 : 1) | extras)
     record.time(time)
     record.text(author)
     record.byte(UInt8(clamping: cause.rawValue))
     record.number(restored)
     if !commit.isEmpty { record.text(commit) }
+    if namedAt != .none { record.id(namedAt) }
     for version in [snapshot, previous] {
       version?.write(to: &record)
       if hasSchedules { version?.writeSchedules(to: &record) }
@@ -127,11 +131,12 @@ extension RevisionRecord {
     }
     var record = RecordReader(stored.value)
     let format = record.byte()
-    guard [1, 2].contains(format & ~4) else { return nil }
+    guard [1, 2].contains(format & ~12) else { return nil }
+    let (hasCommit, hasNamedAt) = (format & 4 != 0, format & 8 != 0)
     self.init(
       job: job, number: number.rawValue, time: record.time(), author: record.text(),
       cause: JobRevision.Cause(rawValue: Int32(record.byte())), restored: record.number(),
-      commit: format & 4 == 0 ? "" : record.text(),
+      commit: hasCommit ? record.text() : "", namedAt: hasNamedAt ? record.id() : .none,
       snapshot: JobSnapshot(from: &record))
     if format & 2 != 0 { snapshot.readSchedules(from: &record) }
     if !record.isAtEnd { previous = JobSnapshot(from: &record) }

@@ -89,7 +89,6 @@ extension StateMachine {
       [
         .get(RevisionRecord.key(job.id, number)),
         RevisionRecord.scan(job.id, number..<UInt64.max, limit: 100),
-        .get(VersionUse.start.key(job.id, number)),
       ],
       QueryRun { found in
         let known = RevisionRecord(found[0].first) ?? job.unrecorded.first { $0.number == number }
@@ -100,10 +99,10 @@ extension StateMachine {
           let later = found[1].compactMap { RevisionRecord($0) }.filter { $0.number > number }
           revision.prepareSchedules(current: current, later: later)
         }
-        let original = revision.message
-        let start = VersionUse.start.bound(in: found[2]) ?? RecordID(.max)
+        let (original, namedAt) = (revision.message, revision.namedAt)
         revision.snapshot.definition = revision.snapshot.definition.following(
-          renames, after: number, or: { visibility.renamed.successor(of: $0, since: start) })
+          renames, after: number,
+          successor: { visibility.renamed.successor(of: $0, since: namedAt) })
         return .answer(answer(revision, original, current))
       })
   }

@@ -22,9 +22,12 @@ extension StateMachine {
   ) {
     guard version.follows(.jobRevisions) else { return }
     let (id, number) = (jobs[job: slot].id, jobs[job: slot].number)
+    let next = RecordID(index: index, position: UInt16(clamping: entry.position))
+    let namedAt: RecordID = jobs.directory.renamed.latest.isEmpty ? .none : next
     entry.revisions.append(
       RevisionRecord(
-        job: id, number: number, time: time, snapshot: snapshot(ofJob: slot), previous: previous))
+        job: id, number: number, time: time, namedAt: namedAt, snapshot: snapshot(ofJob: slot),
+        previous: previous))
     VersionUse.start.put(firstPossibleUser(of: slot), id, number, &output)
     if number > RevisionRecord.keptCount {
       expire(number - RevisionRecord.keptCount, of: id, &output)

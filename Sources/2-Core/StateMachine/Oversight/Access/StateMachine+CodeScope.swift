@@ -46,8 +46,8 @@ extension StateMachine {
 
   /// Returns the suspended job that a new job would replace, also in the flows that run it.
   private func replacedJob(named name: String) -> Job? {
-    guard version.follows(.rightsFollowWork), let slot = jobs.slot(named: name) else { return nil }
-    return jobs[job: slot].isHidden ? Rendering.jobSource(self, slot) : nil
+    guard version.follows(.rightsFollowWork), let slot = hiddenJob(named: name) else { return nil }
+    return Rendering.jobSource(self, slot)
   }
 
   /// Returns the modules that the caller must be allowed to apply. A job that moves between modules

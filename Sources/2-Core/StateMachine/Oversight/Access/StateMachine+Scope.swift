@@ -21,7 +21,7 @@ extension StateMachine {
       let request = try read(UpdateJobRequest.self)
       return CommandScope(updating(request)).adding(
         codeItems(of: request) + scheduleItems(of: command))
-    case .renameJob: return scope(renaming: try read(RenameJobRequest.self).job)
+    case .renameJob: return scope(renaming: try read(RenameJobRequest.self))
     case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
     case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
     case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]
@@ -188,7 +188,9 @@ extension StateMachine {
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module
       let module = modules.index(nameOrID: name).map { modules.modules[$0] } ?? ModuleState()
-      let foreign = module.definitions.filter { target(ofJob: $0.name).module != module.name }
+      let foreign = module.definitions.filter {
+        jobs.slot(named: $0.name).map { jobs[job: $0].isDeclared(by: module.id) } == false
+      }
       return scope(module: name, and: module.definitions.flatMap { replacing($0.name) })
         .adding(approvalItems(deploying: foreign, in: module.name))
     case .disableModule: return scope(module: try read(DisableModuleRequest.self).module)
