@@ -2,6 +2,8 @@
 public enum LauncherName {
   public static let maxBytes = 48
   public static let featurePrefix = "launcher:"
+  /// With the outcome `not_started`, this exit status means that the launcher could not log in.
+  public static let unreachableStatus: Int32 = 255
 
   /// Dots are not allowed, so that libraries and the backup files of editors are not launchers.
   public static func isValid(_ name: String) -> Bool {

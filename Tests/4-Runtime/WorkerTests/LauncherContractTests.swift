@@ -23,7 +23,7 @@ import Units
 
   @Test func theLaunchersOutcomeReplacesTheExitCode() throws {
     let cases: [(String, Int32, Outcome)] = [
-      ("not_started", 255, .failed), ("not_started", 0, .failed), ("disconnected", 1, .lost),
+      ("not_started", 69, .failed), ("not_started", 0, .failed), ("disconnected", 1, .lost),
       ("disconnected", 0, .lost), ("unknown", 255, .lost), ("out_of_memory", 255, .memory),
     ]
     for (word, code, outcome) in cases {
@@ -32,6 +32,12 @@ import Units
     }
     #expect(try failure("disconnected", code: 255) == nil)
     #expect(try failure("disconnected", code: 1, .timedOut)?.outcome == .timeout)
+  }
+
+  @Test(arguments: ["abc", ""])
+  func onlyACurrentClusterReceivesTheStatusOfAFailedLogin(launchID: String) throws {
+    let found = try failure("not_started", code: 255, launchID: launchID)
+    #expect(found?.outcome == .failed && found?.exitCode == (launchID.isEmpty ? nil : 255))
   }
 
   @Test func anOlderClusterSeesALostConnectionAsAFailure() throws {

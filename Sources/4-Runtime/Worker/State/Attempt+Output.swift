@@ -98,9 +98,10 @@ extension WorkerState.Attempt {
       let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
       if let own = handlerReport.outcome, own != .disconnected || !isListed {
         var (outcome, reason, error) = own.meaning
+        let isUnreachable = own == .notStarted && ended.exitCode == LauncherName.unreachableStatus
         if outcome == .lost, grant.repeatsLostLaunch {
           outcome = .failed
-        } else {
+        } else if !isUnreachable || grant.repeatsLostLaunch {
           failure.exitCode = nil
         }
         return fail(outcome, withProblem(lastLine ?? error), reason)

@@ -9,7 +9,7 @@ extension ReadyIndex.KindName {
 }
 
 /// Adds hosts, and tests their connections. A test is a one-off command, so it takes the same path as
-/// real work. Only tests decide whether a host is away, so no job can take a host out of service.
+/// real work. A passed test always ends an absence, so no job can keep a host out of service.
 extension StateMachine {
   /// The handler and the queue of tests. With their own queue, a pause of other work does not stop them.
   fileprivate static let hostTestName = "host-tests"
@@ -129,12 +129,20 @@ extension StateMachine {
     }
   }
 
-  /// Holds back a host's work until a test shows that the host has returned from its maintenance.
+  /// Holds back a host's work until a test shows that the host can be reached.
   mutating func requireTest(ofHost name: String, _ output: inout ApplyOutput) {
     guard var host = connectedHost(name) else { return }
     if host.status.awaySince == nil { (host.status.awaySince, host.status.lastTest) = (time, nil) }
     host.status.nextTest = time
     hosts.added.set(host, named: name, &output)
+    sessions.placementsChanged()
+  }
+
+  /// Whether an attempt that could not log in returns to the queue without using a retry. This is
+  /// limited, because the tests may pass on another worker than the one that serves the job's queue.
+  func mayWaitForHost(_ slot: Int32) -> Bool {
+    !executions[slot].addedHost.isEmpty && !isHostTest(slot)
+      && Int(executions[slot].attempt) - Int(executions[slot].used) <= 5
   }
 
   /// Call this when a launcher has failed to start, follow or stop a running attempt.

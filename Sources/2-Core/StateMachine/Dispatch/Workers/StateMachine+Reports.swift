@@ -112,6 +112,11 @@ extension StateMachine {
       of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode,
       details: report.details)
     attempt.result = report.result
+    let isUnreachable =
+      report.exitCode == LauncherName.unreachableStatus && report.details.reason == "NOT_STARTED"
+      && version.follows(.launcherTraits)
+    // That status is the launcher's, so the job's final exit codes do not apply to it.
+    if isUnreachable { attempt.exitCode = 0 }
     if !hosts.added.all.isEmpty, ["NOT_STARTED", "DISCONNECTED"].contains(report.details.reason) {
       doubtHost(of: slot, &output)
     }
@@ -126,6 +131,11 @@ extension StateMachine {
       || version.follows(.rejectedReports) && report.details.reason == "RESULT_TOO_LARGE"
     switch report.outcome {
     case .interrupted: endInterrupted(slot, attempt, &output)
+    case .failed where isUnreachable && !isFinal && mayWaitForHost(slot):
+      let host = executions[slot].addedHost
+      if hosts.added[host]?.status.awaySince == nil { requireTest(ofHost: host, &output) }
+      attempt.outcome = .interrupted
+      endInterrupted(slot, attempt, &output)
     case .snoozed where executions[slot].snoozes < 1_000:
       executions[slot].snoozes += 1
       executions[slot].isSuspect = false
