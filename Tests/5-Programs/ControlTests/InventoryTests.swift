@@ -36,13 +36,23 @@ import YAML
   @Test(arguments: [
     ("-J gate", ["h jump=gate"]), ("-oProxyJump='u@[::1]:22' -C", ["h jump=u@[::1]:22"]),
     ("-o ProxyCommand='ssh -W %h:%p -q u@gate' -o ForwardAgent=yes", ["h jump=u@gate"]),
-    ("-o StrictHostKeyChecking=no", ["h"]), ("-o ProxyJump=none", ["h"]), ("-J a,b", []),
+    ("-o StrictHostKeyChecking=no", ["h"]), ("-o ProxyJump=none", ["h jump="]), ("-J a,b", []),
     ("-J -v", []), ("-J $(id)", []), ("-F config", []), ("-o Port=2", []), ("-J {{ gate }}", []),
     ("-o ProxyCommand='ssh -p 2 -W %h:%p gate'", []),
   ])
   func onlyAJumpHostIsTakenFromArguments(arguments: String, expected: [String]) throws {
     let text = #"{"_meta":{"hostvars":{"h":{"ansible_ssh_extra_args":"\#(arguments)"}}}}"#
     #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f")) == expected)
+  }
+
+  @Test(arguments: [
+    ("", ["h become=ops"]), (#""ansible_become":true"#, ["h become=ops"]),
+    (#""ansible_become":false"#, ["h become="]), (#""ansible_become_user":"app""#, ["h become=app"]),
+    (#""ansible_become_method":"su""#, []),
+  ])
+  func hostVariablesOverrideTheDefaultBecomeUser(variables: String, expected: [String]) throws {
+    let text = #"{"_meta":{"hostvars":{"h":{\#(variables)}}}}"#
+    #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f", become: "ops")) == expected)
   }
 
   @Test func unusableNamesDoNotStopTheImport() throws {

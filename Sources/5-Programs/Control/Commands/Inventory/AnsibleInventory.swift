@@ -10,13 +10,17 @@ struct AnsibleInventory {
   private static let maxLabelKeyBytes = 63
   static let options = ["host", "port", "user", "become", "jump"]
 
+  /// An option with an empty value is one that the inventory turns off.
   private(set) var hosts: [(name: String, labels: [Label], options: [Label])] = []
   /// The affected hosts of each warning.
   private var notes: [String: [String]] = [:]
+  /// Stands for `become` and `become_user` in ansible.cfg, each of which a host can override.
+  private let defaultBecome: String?
 
   var warnings: [String] { notes.map { "\(JobFolder.list($0.value)): \($0.key)" }.sorted() }
 
-  init(_ text: Bytes, file: String) throws(Problem) {
+  init(_ text: Bytes, file: String, become: String? = nil) throws(Problem) {
+    defaultBecome = become
     let hint = "pass the standard output of 'ansible-inventory --list', without --yaml or --export"
     let tree: JSON
     do { tree = try JSON(parsing: JSONComments.strict(text)) } catch {
@@ -78,12 +82,13 @@ struct AnsibleInventory {
     guard ["ssh", "smart", "paramiko", "paramiko_ssh", "libssh"].contains(connection) else {
       throw Unusable(reason: "ansible_connection is not SSH")
     }
-    var become: String?
-    if ["true", "yes", "on", "1", "y", "t"].contains(try value("become")?.lowercased() ?? "") {
+    var become = defaultBecome.map { _ in "" }
+    let becomes = try value("become")?.lowercased() ?? "\(defaultBecome != nil)"
+    if ["true", "yes", "on", "1", "y", "t"].contains(becomes) {
       guard ["sudo", nil].contains(try value("become_method")?.split(separator: ".").last) else {
         throw Unusable(reason: "ansible_become_method is not sudo")
       }
-      become = try value("sudo_user", "become_user") ?? "root"
+      become = try value("sudo_user", "become_user") ?? defaultBecome ?? "root"
     }
     let arguments = try [value("ssh_args"), value("ssh_common_args"), value("ssh_extra_args")]
     let jump = try jump(of: host, in: arguments.compactMap(\.self).joined(separator: " "))
@@ -137,6 +142,6 @@ struct AnsibleInventory {
     if hasOthers {
       notes["SSH options other than a jump host are not imported", default: []].append(host)
     }
-    return jump == "none" ? nil : jump.map(String.init)
+    return jump == "none" ? "" : jump.map(String.init)
   }
 }

@@ -110,7 +110,9 @@ struct HostImport: ClusterCommand {
   @OptionGroup var applier: HostApplier
 
   func run(on cluster: Cluster) async throws {
-    let inventory = try AnsibleInventory(HostFile.text(file), file: file)
+    let given = try flags.applied(to: AddHostRequest()).connection?.options
+    let become = given?.first { $0.key == "become" }?.value
+    let inventory = try AnsibleInventory(HostFile.text(file), file: file, become: become)
     Terminal.warn(inventory.warnings)
     if inventory.hosts.isEmpty { throw Problem("the inventory has no usable host", status: .data) }
     let stored = try await HostApplier.stored(on: cluster)
