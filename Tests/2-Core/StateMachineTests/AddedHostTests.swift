@@ -495,6 +495,13 @@ import Units
     #expect(job?.warnings.joined().contains("no boot ID") == boot.isEmpty)
   }
 
+  @Test(arguments: ["", "role = web"], [false, true])
+  mutating func resourceLimitsWarnIfAnAddedHostIgnoresThem(selector: String, isLimited: Bool) throws {
+    try run(on: selector) { if isLimited { $0.resources = ResourceLimits(memoryBytes: 1 << 30) } }
+    let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
+    #expect(job?.warnings.joined().contains("do not limit") == (isLimited && !selector.isEmpty))
+  }
+
   @Test(arguments: ["", "role = web"])
   mutating func hostFilterFindsOnlyTheJobsThatSelectTheHost(selector: String) throws {
     try run(on: selector)

@@ -41,4 +41,25 @@ import Units
     let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
     #expect(warnings.map { $0.message.contains("step 'c' is skipped") } == (warns ? [true] : []))
   }
+
+  @Test func eachUnknownOptionOfAShippedLauncherCausesOneWarning() throws {
+    let manifest = """
+      {"capabilities": {"jobs": {"handlers": [
+        {"name": "a", "launcher": "ssh", "launcherOptions": {"prot": "22"}, "steps": [
+          {"name": "b", "command": "id", "launcherOptions": {"host": "db1"}},
+          {"name": "c", "command": "id", "launcher": "podman", "launcherOptions": {"host": "db1"}},
+          {"name": "d", "command": "id", "launcher": "own", "launcherOptions": {"any": "1"}}]}]}}}
+      """
+    let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
+    try #require(warnings.count == 2)
+    #expect(warnings[0].message.contains("'ssh' has no option 'prot'"))
+    #expect(warnings[1].message.contains("'podman' has no option 'host'"))
+  }
+
+  @Test(arguments: ["ssh", "podman", "http"])
+  func knownOptionsAreThoseOfTheShippedLauncher(name: String) throws {
+    let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
+    let script = try String(contentsOfFile: "/\(root)/cluster/launchers/\(name)", encoding: .utf8)
+    #expect(script.contains("allow_options \(Job.shippedOptions[name] ?? "")\n"))
+  }
 }

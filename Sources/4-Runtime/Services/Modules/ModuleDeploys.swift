@@ -109,6 +109,7 @@ struct ModuleDeploys {
         if case .array(let paths)? = item["writablePaths"] {
           job.writablePaths = paths.compactMap(\.text)
         }
+        (job.launcher, job.launcherOptions) = launcher(of: item)
         if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
         if case .array(let steps)? = item["steps"] {
           // The manifest is not validated yet, and ordering its steps takes more than linear time.
@@ -137,7 +138,13 @@ struct ModuleDeploys {
     step.when = kinds[json["when"]?.text?.lowercased() ?? ""] ?? .unspecified
     step.allowFailure = json["allowFailure"] == .bool(true)
     step.forEach = json["forEach"]?.text ?? ""
+    (step.launcher, step.launcherOptions) = launcher(of: json)
     return step
+  }
+
+  private static func launcher(of json: JSON) -> (name: String, options: [Label]) {
+    let options = json["launcherOptions"]?.objectMembers ?? []
+    return (json["launcher"]?.text ?? "", options.map { Label($0.key, "") })
   }
 
   /// Reads the values of a manifest's target that decide whether its waves have an effect.

@@ -33,6 +33,9 @@ extension Job {
       warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
     }
     warnings += targetWarnings + stepWarnings
+    for job in [self] + steps.filter({ !$0.launcherOptions.isEmpty }).map({ running(step: $0.name) }) {
+      warnings += job.optionWarnings.filter { !warnings.contains($0) }
+    }
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
       let text = """
         step '\(step.name)' never runs: it runs only after a failure, but depends on no other step
@@ -60,6 +63,24 @@ extension Job {
       warnings.append(Warning(.windowsLineEndings, message: text))
     }
     return warnings
+  }
+
+  static let shippedOptions = [
+    "ssh": "host port user key host_key connect_timeout become jump jump_host_key",
+    "podman": "image pull network volumes user memory cpus engine",
+    "http": "timeout ca_file expect result",
+  ]
+
+  /// An unknown option is not an error, because a host can replace a shipped launcher with its own.
+  private var optionWarnings: [Warning] {
+    guard let known = Self.shippedOptions[launcher]?.split(separator: " ") else { return [] }
+    return launcherOptions.filter { !known.contains($0.key[...]) }.map {
+      let text = """
+        runs will fail, because the launcher '\(launcher)' has no option '\($0.key)': its options \
+        are \(known.joined(separator: ", "))
+        """
+      return Warning(.fieldWithoutEffect, about: "launcher_options", message: text)
+    }
   }
 
   private var targetWarnings: [Warning] {

@@ -75,6 +75,9 @@ extension Rendering {
     if let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
+    if let text = resourceWarning(ofVersion: state.current, in: machine) {
+      warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
+    }
     if let text = bootWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.fieldWithoutEffect, about: "at_boot", message: text))
     }
