@@ -3,6 +3,7 @@
 import json
 import os
 import signal
+import socket
 import unittest
 from functools import cache
 from pathlib import Path
@@ -198,6 +199,22 @@ class SSH(Commands, unittest.TestCase):
         attempt = ssh("grep -qa '^sshd: app' /proc/*/cmdline", key=key, **jump)
         attempt.run().expect()
         attempt.stop().expect()
+
+    def test_launcher_reconnects_to_a_server_with_too_many_logins(self):
+        busy = SSHServer("MaxStartups=1")
+
+        def occupy():
+            held = self.enterContext(socket.create_connection(("127.0.0.1", busy.port)))
+            return held.recv(4) == b"SSH-" and held
+
+        held = eventually("the only login begins", occupy)
+        jump = {"jump": f"app@127.0.0.1:{busy.port}", "jump_host_key": busy.host_key}
+        ways = {"server": busy}, jump, {"server": busy}
+        calls = [ssh("cat", input=b"once", connect_timeout="50s", **way).run() for way in ways]
+        ssh("true", busy, connect_timeout="2s").run().expect(255, "not_started", "cannot connect")
+        self.assertTrue(calls.pop().signal(signal.SIGTERM).wait().is_clean)
+        held.close()
+        self.assertEqual([call.expect().log for call in calls], ["once"] * 2)
 
     def test_host_key_can_be_a_line_from_keyscan(self):
         keys = servers.call("ssh-keyscan", "-t", "ed25519", "-p", str(plain.port), "127.0.0.1")

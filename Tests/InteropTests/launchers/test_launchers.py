@@ -273,7 +273,8 @@ class Requests(Case):
     def test_retry_after_replaces_the_backoff_and_the_key_stays_the_same(self):
         for when in "1", email.utils.formatdate(time.time(), usegmt=True):
             flags = *HTTP, "--retries", "1", "--retry-delay", "5m"
-            run = Run(f"POST {web.url}/503\nX-Retry: {when}", *flags, values=["--payload", "[1]"])
+            # Blank lines are not a body, so the payload is sent.
+            run = Run(f"POST {web.url}/503\nX-Retry: {when}\n\n\n", *flags, values=["--payload", "[1]"])
             self.assertIn("status 503", run.end("FAILED")["error"])
             sent = [(one.headers["Idempotency-Key"], one.body) for one in web.requests[-2:]]
             self.assertRegex(sent[0][0], rf"^{run.id}-\d{{16}}$")
