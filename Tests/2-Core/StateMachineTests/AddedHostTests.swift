@@ -258,7 +258,8 @@ import Units
   }
 
   private mutating func failLogin(_ grant: Grant) {
-    var fail = Fail(execution: grant.execution.text, token: grant.token.rawValue, reason: "NOT_STARTED")
+    var fail = Fail(
+      execution: grant.execution.text, token: grant.token.rawValue, reason: "NOT_STARTED")
     fail.exitCode = LauncherName.unreachableStatus
     node.send(.fail, FailExecutionRequest(session: gate.text, fail: fail))
     node.tick(after: .milliseconds(1))
@@ -296,7 +297,8 @@ import Units
       $0.retry?.finalExitCodes = [255]
     }
     failLogin(try node.startPart())
-    let ended = node.query(.getExecution, GetExecutionRequest(execution: id.text)).message(Execution.self)
+    let ended = node.query(.getExecution, GetExecutionRequest(execution: id.text)).message(
+      Execution.self)
     #expect(ended?.endReason == "OUT_OF_RETRIES" && ended?.attempts.first?.exitCode == nil)
   }
 
@@ -496,7 +498,8 @@ import Units
   }
 
   @Test(arguments: ["", "role = web"], [false, true])
-  mutating func resourceLimitsWarnIfAnAddedHostIgnoresThem(selector: String, isLimited: Bool) throws {
+  mutating func resourceLimitsWarnIfAnAddedHostIgnoresThem(selector: String, isLimited: Bool) throws
+  {
     try run(on: selector) { if isLimited { $0.resources = ResourceLimits(memoryBytes: 1 << 30) } }
     let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
     #expect(job?.warnings.joined().contains("do not limit") == (isLimited && !selector.isEmpty))

@@ -47,7 +47,8 @@ import YAML
 
   @Test(arguments: [
     ("", ["h become=ops"]), (#""ansible_become":true"#, ["h become=ops"]),
-    (#""ansible_become":false"#, ["h become="]), (#""ansible_become_user":"app""#, ["h become=app"]),
+    (#""ansible_become":false"#, ["h become="]),
+    (#""ansible_become_user":"app""#, ["h become=app"]),
     (#""ansible_become_method":"su""#, []),
   ])
   func hostVariablesOverrideTheDefaultBecomeUser(variables: String, expected: [String]) throws {

@@ -100,6 +100,20 @@ class Podman(Commands, unittest.TestCase):
         servers.call(*servers.as_user("worker"), "podman", "stop", "-t60", f"carillon-{attempt.id}")
         self.assertEqual(call.expect(143).log, "tidied\n")
 
+    def test_stop_works_after_the_helper_and_the_monitor_were_killed(self):
+        attempt = self.attempt("SLEEP")
+        call = attempt.run()
+        attempt.asleep()
+        call.signal(signal.SIGSTOP)
+        (helper,) = Path("/tmp").glob(f"*-{servers.USERS['worker']}/libpod/tmp/pause.pid")
+        lines = command_lines().items()
+        monitors = [pid for pid, line in lines if "conmon" in line and attempt.id in line]
+        for pid in int(helper.read_text()), *monitors:
+            os.kill(pid, signal.SIGKILL)
+        call.signal(signal.SIGKILL).wait()
+        attempt.stop().expect()
+        self.assertEqual((attempt.sleepers(), containers()), (set(), []))
+
     def test_check_fails_for_a_user_who_cannot_use_the_engine(self):
         Call(Attempt("podman", ""), "check", {}).expect()
         (TOP / "app/.local").touch()

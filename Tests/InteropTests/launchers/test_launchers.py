@@ -192,6 +192,23 @@ class Podman(Commands, Case):
         run.cancel()
         self.assert_gone(run, "root")
 
+    def test_root_worker_runs_rootless_containers_side_by_side(self):
+        servers.import_image("worker")
+        self.addCleanup(start_worker("root", "users", "--worker-users", "root,worker").stop)
+        flags = *PODMAN, "--queue", "users", "--user", "worker"
+        first = Run("SLEEP", *flags)
+        first.asleep()
+        second = Run("trap '' TERM; SLEEP", *flags, "--kill-grace", "100ms")
+        second.asleep()
+        # The first attempt takes podman's helper with it.
+        first.cancel()
+        self.assertTrue(second.sleepers())
+        second.cancel()
+        self.assert_gone(second)
+        last = Run("true", *flags)
+        last.end("COMPLETED")
+        self.assertNotIn("that was left running", last.log())
+
     def test_confined_worker_names_the_setting_that_podman_needs(self):
         self.addCleanup(start_worker("worker", "confined").stop)
         run = Run("true", *PODMAN, "--queue", "confined")

@@ -33,7 +33,9 @@ extension Job {
       warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
     }
     warnings += targetWarnings + stepWarnings
-    for job in [self] + steps.filter({ !$0.launcherOptions.isEmpty }).map({ running(step: $0.name) }) {
+    for job in [self]
+      + steps.filter({ !$0.launcherOptions.isEmpty }).map({ running(step: $0.name) })
+    {
       warnings += job.optionWarnings.filter { !warnings.contains($0) }
     }
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {

@@ -52,8 +52,9 @@ extension WorkerState.Attempt {
   ) {
     let killed = ended.survivorsKilled
     if killed > 0, ended.reason == .exited {
-      let what = killed == 1 ? "1 process that was" : "\(killed) processes that were"
-      log.addSystemLine("killed \(what) left running", at: wall, now: now)
+      let what = killed == 1 ? "1 process" : "\(killed) processes"
+      let who = grant.isLaunched ? "the launcher" : killed == 1 ? "was" : "were"
+      log.addSystemLine("killed \(what) that \(who) left running", at: wall, now: now)
     }
     if !ended.kept.isEmpty {
       log.addSystemLine(
