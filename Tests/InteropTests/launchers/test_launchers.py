@@ -291,7 +291,9 @@ class Requests(Case):
         for when in "1", email.utils.formatdate(time.time(), usegmt=True):
             flags = *HTTP, "--retries", "1", "--retry-delay", "5m"
             # Blank lines are not a body, so the payload is sent.
-            run = Run(f"POST {web.url}/503\nX-Retry: {when}\n\n\n", *flags, values=["--payload", "[1]"])
+            run = Run(
+                f"POST {web.url}/503\nX-Retry: {when}\n\n\n", *flags, values=["--payload", "[1]"]
+            )
             self.assertIn("status 503", run.end("FAILED")["error"])
             sent = [(one.headers["Idempotency-Key"], one.body) for one in web.requests[-2:]]
             self.assertRegex(sent[0][0], rf"^{run.id}-\d{{16}}$")

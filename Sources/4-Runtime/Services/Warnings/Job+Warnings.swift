@@ -32,11 +32,9 @@ extension Job {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
     }
-    warnings += targetWarnings + stepWarnings
-    for job in [self]
-      + steps.filter({ !$0.launcherOptions.isEmpty }).map({ running(step: $0.name) })
-    {
-      warnings += job.optionWarnings.filter { !warnings.contains($0) }
+    warnings += targetWarnings + stepWarnings + optionWarnings
+    for step in steps where !step.launcherOptions.isEmpty {
+      warnings += running(step: step.name).optionWarnings.filter { !warnings.contains($0) }
     }
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
       let text = """
@@ -76,11 +74,9 @@ extension Job {
   /// An unknown option is not an error, because a host can replace a shipped launcher with its own.
   private var optionWarnings: [Warning] {
     guard let known = Self.shippedOptions[launcher]?.split(separator: " ") else { return [] }
+    let hint = "use one of " + known.joined(separator: ", ")
     return launcherOptions.filter { !known.contains($0.key[...]) }.map {
-      let text = """
-        runs will fail, because the launcher '\(launcher)' has no option '\($0.key)': its options \
-        are \(known.joined(separator: ", "))
-        """
+      let text = "the launcher '\(launcher)' has no option '\($0.key)', so runs will fail: \(hint)"
       return Warning(.fieldWithoutEffect, about: "launcher_options", message: text)
     }
   }

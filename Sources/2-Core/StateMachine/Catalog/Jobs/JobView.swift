@@ -75,8 +75,13 @@ extension Rendering {
     if let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
-    if let text = resourceWarning(ofVersion: state.current, in: machine) {
-      warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
+    if !machine.hosts.added.all.isEmpty, definition.message.resources.orEmpty != ResourceLimits() {
+      let kind = machine.jobs.kindName(
+        state.current, machine.jobs[version: state.current].queue, nil)
+      for host in machine.addedHosts(selectedBy: kind).prefix(1) {
+        let text = "resources do not limit commands on the SSH host '\(host.name)': use ulimit"
+        warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
+      }
     }
     if let text = bootWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.fieldWithoutEffect, about: "at_boot", message: text))

@@ -56,16 +56,6 @@ extension Rendering {
     }
   }
 
-  static func resourceWarning(ofVersion version: Int32, in machine: StateMachine) -> String? {
-    let job = machine.jobs[version: version]
-    guard !machine.hosts.added.all.isEmpty, job.definition.message.resources.orEmpty != .init()
-    else { return nil }
-    return machine.addedHosts(selectedBy: machine.jobs.kindName(version, job.queue, nil)).first.map
-    {
-      "resources do not limit the command on host '\($0.name)', which has no worker: use ulimit there"
-    }
-  }
-
   static func words(forAddedHost gap: Requirements.Gap) -> String {
     switch gap {
     case .user(let user): "does not run commands as user '\(user)': see its options user and become"
