@@ -32,10 +32,8 @@ extension Job {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))
     }
-    warnings += targetWarnings + stepWarnings + optionWarnings
-    for step in steps where !step.launcherOptions.isEmpty {
-      warnings += running(step: step.name).optionWarnings.filter { !warnings.contains($0) }
-    }
+    warnings += targetWarnings + stepWarnings + optionWarnings(launcherOptions, of: launcher)
+    warnings += steps.flatMap { optionWarnings($0.launcherOptions, of: $0.launcher) }
     for step in steps.withImpliedNeeds where step.when == .failure && step.needs.isEmpty {
       let text = """
         step '\(step.name)' never runs: it runs only after a failure, but depends on no other step
@@ -72,10 +70,11 @@ extension Job {
   ]
 
   /// An unknown option is not an error, because a host can replace a shipped launcher with its own.
-  private var optionWarnings: [Warning] {
+  private func optionWarnings(_ options: [Label], of name: String) -> [Warning] {
+    let launcher = name.isEmpty ? self.launcher : name
     guard let known = Self.shippedOptions[launcher]?.split(separator: " ") else { return [] }
     let hint = "use one of " + known.joined(separator: ", ")
-    return launcherOptions.filter { !known.contains($0.key[...]) }.map {
+    return options.filter { !known.contains($0.key[...]) }.prefix(3).map {
       let text = "the launcher '\(launcher)' has no option '\($0.key)', so runs will fail: \(hint)"
       return Warning(.fieldWithoutEffect, about: "launcher_options", message: text)
     }
