@@ -32,7 +32,7 @@ class ContextTests(Case):
             """
         self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
 
-    def test_node_keeps_large_integers_on_request_and_otherwise_warns(self):
+    def test_node_keeps_large_integers_unless_the_file_declines(self):
         large = 2**60 + 1
         payload = [large, -large, 2**53 - 1, 0.1234567890123456, f'"{large}', {"startsWith": 1}]
         function = "(c) => (c.emit('a.b', c.payload), [typeof c.payload[2], c.payload, c.config.a])"
@@ -43,14 +43,19 @@ class ContextTests(Case):
 
         for end in [
             attempt("a.ts", f"export const exactIntegers = true, go = {function}"),
+            attempt("a.mjs", f"export const go = {function}"),
             attempt("a.cjs", f"module.exports = {{ go: {function}, exactIntegers: true }}"),
         ]:
             self.assertEqual(end["result"], ["number", payload, large])
             self.assertEqual(end["events"][0]["payload"], payload)
-            self.assertNotIn("2^53", end["log"])
-        for values, warns in (payload, True), (payload[2:], False):
-            end = attempt("a.mjs", "export const go = (c) => typeof c.payload[0]", values, 1)
-            self.assertEqual((end["result"], "2^53" in end["log"]), ("number", warns))
+        source = "export const go = (c) => [typeof c.payload[0], JSON.stringify(c.payload[0])]"
+        for option, value, result in [
+            ("", large, ["bigint", str(large)]),
+            ("", 10**20, ["number", str(10**20)]),
+            (", exactIntegers = true", 10**20, ["bigint", str(10**20)]),
+            (", exactIntegers = false", large, ["number", "1152921504606847000"]),
+        ]:
+            self.assertEqual(attempt("a.mjs", source + option, [value])["result"], result)
 
     def test_python(self):
         source = """
@@ -182,6 +187,32 @@ class ContextTests(Case):
 
 
 class ImportTests(Case):
+    def test_a_computed_import_loads_typescript_that_shares_the_handlers_state(self):
+        files = {
+            "a.ts": """
+                import { load, state } from "./lib/load";
+                class Feed { import(text: string) { return text } }
+                state.n = await Promise.resolve(7);
+                export default async () => [
+                  ...(await Promise.all(["./b.js", "./b.ts", "./b", "./c.mjs", "dep", "./d"].map(load))),
+                  await load(new URL("lib/b.ts", import.meta.url)),
+                  new Feed().import("import(x)"),
+                ];
+                """,
+            "lib/load.ts": """
+                export const state = await Promise.resolve({ n: 0 });
+                export const load = (name) => import(name).then((one) => one.n, (error) => error.code);
+                """,
+            "lib/b.ts": 'import { state } from "./load"; export const n: number = state.n++;',
+            "lib/c.mjs": "export const n = 1;",
+            "node_modules/dep/index.js": "exports.n = 2;",
+            "unused.ts": 'import "./a"; throw new Error("it ran");',
+            "tool.ts": 'import "./broken";',
+            "broken.ts": 'import "not-installed";',
+        }
+        expected = [7, 7, 7, 1, 2, "ERR_MODULE_NOT_FOUND", 7, "import(x)"]
+        self.assertEqual(self.result("a.ts", files), expected)
+
     def test_typescript_imports_files_json_aliases_and_packages(self):
         files = {
             "jobs/a.ts": """
