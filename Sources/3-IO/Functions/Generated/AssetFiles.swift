@@ -1602,23 +1602,37 @@ const PRELUDE = `
       return found.startsWith("/") ? __carillon_url(found).href : "node:" + found;
     };
     const dirname = filename.slice(0, filename.lastIndexOf("/"));
-    return { url, filename, dirname, resolve, require, module: { exports: {} } };
+    const load = async (name, options) => {
+      const found = resolve(String(name)), bundled = globalThis.__carillon_files ?? {};
+      const names = [found.replace(/js$/, "ts"), found + ".ts", found + ".js", found + "/index.ts"];
+      if (String(name).startsWith(".")) names.unshift(found);
+      else if (found.endsWith("js") && bundled[found]) return import(found, options);
+      return bundled[names.find((one) => bundled[one])]?.() ?? import(found, options);
+    };
+    return { url, filename, dirname, resolve, require, load, module: { exports: {} } };
   }`.replace(/\n */g, " ");
 const REQUIRE_HELPER = /^var (__require\d*) = .*typeof require\b/m;
 const MAX_MISTAKES = 5;
 const MAX_OPTIONAL_PACKAGES = 200;
+const MAX_TRIAL_BUNDLES = 40;
+/** The `URL:line` of each `import()` with a computed argument in the module's own code. */
+const computedImports = new Set();
+const readMeta = (out) => JSON.parse(fs.readFileSync(`${out}/meta.json`));
 
 function esbuild(root, file, out, externals, extraFlags) {
   const flags = [
     `./${file}`, "--bundle", "--platform=node", "--format=esm", `--target=node${process.versions.node}`,
-    "--keep-names", "--sourcemap", "--sources-content=false", "--log-level=error", "--log-limit=0",
+    "--keep-names", "--sourcemap", "--sources-content=false", "--log-level=warning", "--log-limit=0",
     "--color=false", `--outfile=${out}/handler.mjs`, `--metafile=${out}/meta.json`,
     ...["*.node", ...externals].map((name) => `--external:${name}`),
     ...DEFINES.map((define) => `--define:${define}`),
-    ...extraFlags,
+    "--log-override:unsupported-dynamic-import=warning", ...extraFlags,
   ];
   const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
   if (run.error) throw new Error(`cannot run esbuild: ${run.error.message}`);
+  for (const [, where, line] of run.stderr.matchAll(/\[unsupported-dynamic-import\]\n\n {4}(.+):(\d+):\d+:\n/g)) {
+    if (!where.includes("node_modules/")) computedImports.add(`${pathToFileURL(path.join(root, where))}:${line}`);
+  }
   if (run.status === 0) return [];
   const found = [...run.stderr.matchAll(/\[ERROR\] (.*)\n(?:\n {4}(.+):(\d+):(\d+):\n)?/g)];
   if (found.length === 0) throw new Error(`esbuild failed: ${run.stderr.trim() || run.signal}`);
@@ -1631,9 +1645,7 @@ function esbuild(root, file, out, externals, extraFlags) {
 }
 
 /** Packages often refer to others that they load only on demand, such as database drivers. */
-function isOptional(mistake) {
-  return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
-}
+const isOptional = (mistake) => mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
 
 function bundle(root, file, out, extraFlags = []) {
   let mistakes = esbuild(root, file, out, [], extraFlags);
@@ -1644,6 +1656,42 @@ function bundle(root, file, out, extraFlags = []) {
   if (mistakes.length === 0) return;
   const own = mistakes.filter((mistake) => !isOptional(mistake));
   throw summary(own.length > 0 ? own : mistakes);
+}
+
+function ownFiles(folder) {
+  return fs.readdirSync(folder, { withFileTypes: true }).flatMap((one) => {
+    if (/^\.|^node_modules$|\.(d|test|spec)\.\w+$/.test(one.name)) return [];
+    const file = path.join(folder, one.name);
+    return one.isDirectory() ? ownFiles(file) : /\.[mc]?[jt]s$/.test(file) ? [file] : [];
+  });
+}
+
+/**
+ * Adds each file that compiles to the bundle, where it runs only if a computed `import()` names it. A file
+ * that was compiled separately would get its own copy of the state that it shares. Returns the flags.
+ */
+function bundleOwnFiles(root, file, out) {
+  const flags = [`--inject:${out}/files.mjs`];
+  const entry = (one) => `${JSON.stringify(pathToFileURL(one))}: () => import(${JSON.stringify(one)})`;
+  let tries = 0;
+  const add = (files) => {
+    fs.writeFileSync(`${out}/files.mjs`, `globalThis.__carillon_files = {${files.map(entry)}};`);
+    bundle(root, file, out, flags);
+    checkImports(root, readMeta(out).inputs, false);
+    return files;
+  };
+  const compilable = (files) => {
+    try {
+      return files.length > 0 && tries++ < MAX_TRIAL_BUNDLES ? add(files) : [];
+    } catch (error) {
+      if (!(error instanceof SourceError)) throw error;
+      const rest = files.filter((one) => !error.mistakes.some((bad) => path.join(root, bad.file) === one));
+      if (rest.length < files.length) return compilable(rest);
+      return rest.length > 1 ? [rest.splice(rest.length / 2), rest].flatMap(compilable) : [];
+    }
+  };
+  add(compilable(ownFiles(root).filter((one) => one !== path.join(root, file))));
+  return flags;
 }
 
 function summary(mistakes) {
@@ -1679,44 +1727,44 @@ export function locationOf(root, file, isMatch) {
  * `relocate` finds esbuild's helper for `require` by its name, which must therefore not occur in any source,
  * not even as a property or in a string. esbuild chooses another name if a global variable has the usual one.
  */
-function avoidNameClashes(root, file, out, inputs) {
-  const sources = Object.keys(inputs).map((input) => path.join(root, input)).filter((one) => fs.existsSync(one));
+function avoidNameClashes(root, file, out, flags) {
+  const sources = Object.keys(readMeta(out).inputs).map((one) => path.join(root, one)).filter(fs.existsSync);
   const used = new Set(sources.flatMap((one) => fs.readFileSync(one, "latin1").match(/\b__require\d*\b/g) ?? []));
   if (used.size === 0) return;
   const reserved = `${out}/reserved.mjs`;
   fs.writeFileSync(reserved, `globalThis.__carillon_undefined?.(${[...used].join(", ")});`);
-  bundle(root, file, out, [`--inject:${reserved}`]);
+  bundle(root, file, out, [...flags, `--inject:${reserved}`]);
   fs.rmSync(reserved);
 }
 
-/** Gives `import.meta`, `__dirname` and `require` the values that they have in their source files. */
+/** Gives `import.meta`, `__dirname`, `require` and `import()` the meaning that they have in their source files. */
 function relocate(code, map, entry) {
   const decoded = new SourceMap(map);
   const numbers = new Map([[entry, 0]]);
   const helper = REQUIRE_HELPER.exec(code)?.[1] ?? LOCATION;
-  const pattern = new RegExp(`(?<![\\w$])(${LOCATION}|${helper})(?![\\w$])`, "g");
+  const pattern = new RegExp(`(?<![\\w$])(${LOCATION}|${helper}|import(?=\\())(?![\\w$])`, "g");
   const lines = code.split("\n").map((line, row) =>
     line.replace(pattern, (name, _, column) => {
-      const { originalSource: source, generatedLine } = decoded.findEntry(row, column);
+      const { originalSource: source, originalLine, generatedLine, generatedColumn } = decoded.findEntry(row, column);
       // esbuild's own helpers have no source.
       if (generatedLine !== row) return name;
+      const isCall = generatedColumn === column && line[column - 1] !== ".";
+      if (name === "import" && !(isCall && computedImports.has(`${source}:${originalLine + 1}`))) return name;
       if (!numbers.has(source)) numbers.set(source, numbers.size);
-      return names(numbers.get(source))[name === LOCATION ? 0 : 1].padEnd(name.length);
+      return names(numbers.get(source))[[LOCATION, helper, "import"].indexOf(name)].padEnd(name.length);
     }),
   );
   const declarations = [...numbers].map(([source, number]) => {
-    const [location, require] = names(number);
-    return `var ${location} = __carillon_location(${JSON.stringify(source)}), ${require} = ${location}.require;`;
+    const [location, require, load] = names(number);
+    const members = `{ require: ${require}, load: ${load} } = ${location}`;
+    return `var ${location} = __carillon_location(${JSON.stringify(source)}), ${members};`;
   });
   if (lines[0].startsWith("#!")) lines[0] = "";
   map.mappings = `;${map.mappings}`;
   return [PRELUDE + declarations.join(""), ...lines].join("\n");
 }
 
-function names(number) {
-  const digits = String(number).padStart(5, "0");
-  return [`__carillon_${digits}`, `__rq${digits}`];
-}
+const names = (number) => ["__carillon_", "__rq", "$"].map((prefix) => prefix + String(number).padStart(5, "0"));
 
 /** Returns the names that the file exports, or null if only running it can tell. */
 export function compile(root, file, out) {
@@ -1724,9 +1772,10 @@ export function compile(root, file, out) {
   [root, out] = [fs.realpathSync(root), fs.realpathSync(out)];
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
-  const meta = JSON.parse(read("meta.json"));
+  const meta = readMeta(out);
   checkImports(root, meta.inputs, file.endsWith(".mjs"));
-  if (REQUIRE_HELPER.test(read("handler.mjs"))) avoidNameClashes(root, file, out, meta.inputs);
+  const flags = computedImports.size > 0 && !file.endsWith(".mjs") ? bundleOwnFiles(root, file, out) : [];
+  if (REQUIRE_HELPER.test(read("handler.mjs"))) avoidNameClashes(root, file, out, flags);
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
@@ -1792,21 +1841,37 @@ const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
+const { stringify } = JSON;
+const unmark = (text) => text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1");
 
-/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
-export const integers = { areExact: false, wereRounded: false };
+/** `areExact` is the file's `exactIntegers`. Without it, only digits that would change make a bigint. */
+export const integers = { areExact: undefined };
 
-/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
-function fromJSON(content) {
-  const text = String(content);
-  const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
-  const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
-  if (marked !== text && integers.areExact) {
-    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
-    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+/** Replaces JSON.stringify once the input has a bigint, so that a function can log or forward its input. */
+function stringifyBigInts(...values) {
+  try {
+    return stringify(...values);
+  } catch (error) {
+    if (BigInt.prototype.toJSON || !/BigInt/.test(error?.message)) throw error;
   }
-  integers.wereRounded ||= marked !== text;
-  return JSON.parse(text);
+  try {
+    BigInt.prototype.toJSON = function () { return MARK + this; };
+    return unmark(stringify(...values));
+  } finally {
+    delete BigInt.prototype.toJSON;
+  }
+}
+
+/** Like JSON.parse, but an integer beyond 2^53 can become a bigint. */
+function fromJSON(content, areExact = integers.areExact) {
+  const text = String(content);
+  const isLarge = (token) => !Number.isSafeInteger(+token) && (areExact ?? String(+token) !== token);
+  const mark = (token) => (/^-?\d+$/.test(token) && isLarge(token) ? `"${MARK}${token}"` : token);
+  const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
+  if (marked === text) return JSON.parse(text);
+  if (JSON.stringify === stringify) JSON.stringify = stringifyBigInts;
+  const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+  return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
 }
 
 /** Writes the whole text, and waits if the pipe is currently full. */
@@ -1831,7 +1896,7 @@ export function report(line) {
 export function toJSON(value, what) {
   const paths = new Map();
   const text = JSON.stringify(value, function (key, item) {
-    if (integers.areExact && typeof item === "bigint") return MARK + item;
+    if (typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
@@ -1839,12 +1904,12 @@ export function toJSON(value, what) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+  return unmark(text);
 }
 
 function unfitKind(item) {
   if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
-  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (["function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
   if (item instanceof Error) return "an Error: throw it, or return its message";
@@ -1924,7 +1989,6 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
-  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -1968,7 +2032,7 @@ export function makeContext(signal, isCurrent) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      send({ name, key: String(key), payload: json && fromJSON(json), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && fromJSON(json, true), not_before: notBefore?.toISOString() });
     },
     retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => send({ final: true }),
@@ -2102,7 +2166,7 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
+  integers.areExact = exported.exactIntegers ?? exported.default?.exactIntegers;
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -2126,10 +2190,6 @@ async function finishWrites() {
 }
 
 async function call(handler, context) {
-  if (integers.wereRounded) {
-    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
-    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
-  }
   let value;
   try {
     // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
@@ -2167,8 +2227,8 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  // The first context was made before the file could ask for exact integers.
-  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
+  // The first context was made before the file could set `exactIntegers`.
+  await call(handler, integers.areExact === undefined ? context : begin());
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
