@@ -4,11 +4,13 @@ after exactly one snapshot, without an election or a failed call, and has the sa
 """
 
 import shutil
+import subprocess
 import time
 from argparse import Namespace
 
 from link import Link
 from load import GIB, MIB, Failure, Nodes, kernel_bytes
+from nodes import eventually
 from report import Report
 
 OPTIONS = {
@@ -60,7 +62,15 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     report.expect(len(estimates) < 3 or any(estimates), "status never showed the remaining time")
     if not is_voter:
         raise Failure(f"the new node is not a voter after {options.seconds} s")
-    nodes.control("cluster", "check")
+    # A voter has stored the log, but may still be applying it. A node whose state differs stops.
+    eventually("all nodes report the same state", lambda: is_consistent(nodes), seconds=120)
+
+
+def is_consistent(nodes: Nodes) -> bool:
+    try:
+        return "all 3 members" in nodes.control("cluster", "check")
+    except subprocess.CalledProcessError:
+        return False
 
 
 def watch(nodes: Nodes, report: Report, options: Namespace, link: Link) -> bool:
