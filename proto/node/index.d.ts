@@ -110,7 +110,7 @@ export interface ServiceOptions extends ConnectionOptions {
   concurrency?: number;
   /** The time that running handlers get after `stop`. The default is 30 seconds. */
   drainTime?: Duration;
-  /** Whether SIGTERM and SIGINT call `stop`. A second signal ends the drain time. The default is true. */
+  /** Whether SIGTERM and SIGINT call `stop`. Repeated after a second, they end the drain. The default is true. */
   handleSignals?: boolean;
 }
 

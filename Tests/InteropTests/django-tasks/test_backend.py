@@ -1,11 +1,13 @@
 """The backend's side of the interface of `django.tasks`, with a real database and a real cluster."""
 
 import asyncio
+import functools
 import io
 import sys
 import threading
 import unittest
 from datetime import timedelta
+from unittest import mock
 
 import django
 import postgres
@@ -27,7 +29,7 @@ from carillon._work.attempt import Attempt
 from carillon.django import current_context, job, manage_connections
 from carillon.django._handler import run
 from carillon.django._results import error_of, new_id
-from carillon.django._tasks import cluster_priority
+from carillon.django._tasks import ambiguous, cluster_priority
 
 
 def tasks_setting(**options):
@@ -83,6 +85,22 @@ async def endless():
 @job(deduplication={"conflict": "throttle", "window": 3600})
 @task
 def throttled(value):
+    return value
+
+
+def wrap(function):
+    return functools.wraps(function)(lambda *arguments: function(*arguments))
+
+
+@task
+@wrap
+async def wrapped():
+    return 7
+
+
+@job(deduplication={"conflict": "debounce", "window": 3600})
+@task
+def debounced(value=None):
     return value
 
 
@@ -198,7 +216,7 @@ class Backend(Case):
         with duplicates._rows() as rows:
             rows.update(next_check=timezone.now())
         duplicates.prune(timedelta(seconds=30))
-        self.assertEqual([row.id for row in rows.all()], [second.id])
+        self.assertEqual({row.id for row in rows.all()}, {first.id, second.id})
 
         manage("migrate", "carillon", "0001")
         self.addCleanup(manage, "migrate")
@@ -207,6 +225,32 @@ class Backend(Case):
         with transaction.atomic():
             self.assertRaises(TaskResultDoesNotExist, third.refresh)
             self.assertEqual(query("select 1"), 1)
+
+    def test_a_replaced_task_has_the_result_of_its_replacement(self):
+        self.addCleanup(manage, "flush", "--no-input")
+        ids = [debounced.enqueue(number).id for number in range(3)]
+        self.assertEqual([debounced.get_result(id).args for id in ids], [[2]] * 3)
+
+    def test_a_coroutine_behind_a_regular_decorator_is_awaited(self):
+        self.assertEqual(self.finished(wrapped.enqueue()).return_value, 7)
+
+    def test_two_functions_cannot_share_a_path(self):
+        self.addCleanup(ambiguous.clear)
+        task(echo.func)
+        manage("check")
+        task(wrap(echo.func))
+        self.assertRaisesRegex(CommandError, "several tasks .* test_backend.echo", manage, "check")
+
+    def test_an_idle_relay_holds_no_connection_of_a_pool(self):
+        held, stop = [], threading.Event()
+        stop.wait = lambda _: held.append(connection.connection) or stop.set()
+        connection.ensure_connection()
+        with (
+            mock.patch.dict(connection.settings_dict["OPTIONS"], pool=True),
+            mock.patch("django.db.backends.postgresql.base.DatabaseWrapper.pool", None),
+        ):
+            backend.outbox.relay(stop)
+        self.assertEqual(held, [None])
 
     def test_only_committed_tasks_are_sent(self):
         with transaction.atomic():

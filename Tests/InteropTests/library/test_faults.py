@@ -10,6 +10,7 @@ from nodes import eventually
 
 import carillon
 from carillon import api
+from carillon._work import signals
 from carillon._work.streams import DirectStream, PublicStream
 
 SLEEPER = """
@@ -107,6 +108,30 @@ class Faults(FaultCase):
         self.assertEqual(self.client.execution(long).attempts[0].reason, "DRAIN")
         self.assertFalse(self.client.execution(late).attempts)
         self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
+
+    def test_a_forwarded_signal_is_not_a_second_signal(self):
+        repeats = []
+        with signals.handled(repeats.append, 15), mock.patch.object(signals, "time") as clock:
+            for now in 5, 5.1, 6:
+                clock.monotonic.return_value = now
+                signal.raise_signal(15)
+        self.assertEqual(repeats, [False, False, True])
+
+    def test_work_that_could_not_notice_an_interruption_is_not_repeated(self):
+        worker, meeting = carillon.Worker(self.cluster.addresses), threading.Barrier(2, timeout=60)
+
+        @worker.handler("overrun")
+        def overrun(context):
+            meeting.wait()
+            if context.payload == "aware":
+                worker.stop(0)
+                context.signal.wait(60)
+            meeting.wait()
+
+        ids = [self.begin("overrun", kind, kill_grace=60) for kind in ("unaware", "aware")]
+        worker.run()
+        outcomes = [self.client.execution(id).attempts[0].outcome for id in ids]
+        self.assertEqual(outcomes, [api.Attempt.COMPLETED, api.Attempt.INTERRUPTED])
 
     def test_sigterm_ends_a_forked_process(self):
         self.assertEqual(run(sys.executable, "-c", FORKER), "15\n")

@@ -112,6 +112,14 @@ class Attempts(unittest.TestCase):
             runner._process(delivery, (), self.coroutines, abandoned)
         self.assertIn("delivered again", self.seen[0])
 
+    def test_a_generator_does_not_acknowledge_its_event(self):
+        runner = carillon.ConsumerRunner()
+        runner.handler("audit")(lambda _: (yield))
+        delivery = replace(testing.delivery(testing.event("paid", {})), consumer="audit")
+        with self.assertLogs("carillon"):
+            rejection = runner._process(delivery, (), self.coroutines, threading.Event())
+        self.assertIn("generator", str(rejection))
+
     def test_a_hook_sees_each_kind_of_failure(self):
         for function, types, words, final in [
             (lambda c: self.stop("TIMEOUT", "timed out"), (), "timed out", False),

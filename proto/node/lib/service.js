@@ -1,13 +1,17 @@
 "use strict";
 /** @import { ServiceOptions, Duration } from ".." */
 const { EventEmitter } = require("node:events");
+const { isGeneratorFunction } = require("node:util").types;
 const threads = require("node:worker_threads");
 const { Caller } = require("./cluster/caller");
 const { CarillonError } = require("./errors");
 const { quoted } = require("./text");
-const { toSeconds } = require("./time");
+const { now, toSeconds } = require("./time");
 
+const NO_NEXT = "a hook returned before it called next(): await the call, or return null to skip the handler";
 const SIGNALS = ["SIGINT", "SIGTERM"];
+/** A signal to a process group arrives twice if a wrapper, such as `npm start`, also forwards it. */
+const ECHO_SECONDS = 1;
 
 /**
  * What a worker and a consumer runner share. Handlers run on the program's own event loop. A background
@@ -42,6 +46,7 @@ class Service extends EventEmitter {
     if (!name || typeof name !== "string" || typeof handler !== "function") {
       throw new TypeError(`invalid handler ${quoted(name)}: pass a name and a function`);
     }
+    if (isGeneratorFunction(handler)) throw new TypeError(`the handler '${name}' is a generator: use a function`);
     if (this.#handlers.has(name)) throw new Error(`the handler '${name}' is already registered`);
     if (this.#thread) throw new Error(`register the handler '${name}' before you call run()`);
     this.#handlers.set(name, handler);
@@ -58,6 +63,11 @@ class Service extends EventEmitter {
   async stop(drainTime = this.#settings.drainTime) {
     this.post({ kind: "stop", seconds: toSeconds(drainTime, "drainTime") });
     await this.#ended;
+  }
+
+  /** @protected */
+  get hasHooks() {
+    return this.#hooks.length > 0;
   }
 
   /** @protected @param {object} message */
@@ -95,11 +105,14 @@ class Service extends EventEmitter {
     if (depth < this.#hooks.length) {
       /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
       let call;
+      let isSkipped = false;
       const replacement = await this.#hooks[depth](input, () => {
-        call = this.invoke(name, input, discarded, depth + 1);
+        call = isSkipped ? Promise.reject(new Error(NO_NEXT)) : this.invoke(name, input, discarded, depth + 1);
         call.catch(() => {}); // A rejection that the hook does not await must not end the process.
         return call;
       });
+      isSkipped = !call;
+      if (isSkipped && replacement === undefined) throw new Error(NO_NEXT);
       const result = await call;
       return replacement === undefined ? result : replacement;
     }
@@ -135,8 +148,12 @@ class Service extends EventEmitter {
       else if (message.kind === "refused") failure = new CarillonError(message.code, message.text, message);
       else receive(message, caller);
     });
-    let signalCount = 0;
-    const onSignal = () => void this.stop(signalCount++ > 0 ? 0 : undefined);
+    /** @type {{ name: string, time: number } | undefined} */
+    let first;
+    const onSignal = (/** @type {string} */ name) => {
+      first ??= { name, time: now() };
+      void this.stop(name !== first.name || now() >= first.time + ECHO_SECONDS ? 0 : undefined);
+    };
     if (handleSignals) for (const name of SIGNALS) process.on(name, onSignal);
     await (this.#ended = new Promise((resolve) => thread.on("exit", resolve)));
     for (const name of SIGNALS) process.off(name, onSignal);

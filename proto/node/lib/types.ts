@@ -37,7 +37,7 @@ export type FromHandler = { token: string } & (
   | { kind: "log"; text: string; stream: api.LogLine_Stream }
   | { kind: "progress"; progress: api.ProgressReportInput }
   | { kind: "activity" }
-  | { kind: "end"; report: Report }
+  | { kind: "end"; report: Report & { isWhole?: boolean } }
 );
 
 export type Deliver = { key: string; consumer: string; count: number; event: api.Event };

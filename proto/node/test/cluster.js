@@ -98,6 +98,35 @@ test("a hook loses neither the handler's result nor its error", async (t) => {
   }
 });
 
+test("work that never ran is a success only if a hook says so", async (t) => {
+  let late;
+  const worker = await work(t, { skipped: () => 7 });
+  worker.around(({ payload }, next) => (payload.skips ? null : void (late = next)));
+  await assert.rejects(run("skipped", {}), /before it called next/);
+  await assert.rejects(late(), /before it called next/);
+  assert.equal(await run("skipped", { skips: true }), null);
+  assert.throws(() => new ConsumerRunner({ handlers: { *audit() {} } }), /is a generator/);
+});
+
+test("a forwarded signal does not end the drain, and work that finishes after the drain counts", async (t) => {
+  const events = new EventEmitter();
+  const unaware = () => events.emit("start") && once(events, "abort");
+  const aware = ({ signal }) => events.emit("start") && once(signal, "abort").then(() => events.emit("abort"));
+  const worker = await work(t, { unaware, aware }, { timeouts: { killGrace: 60 } });
+  const ids = [];
+  for (const job of ["unaware", "aware"]) {
+    const started = once(events, "start");
+    ids.push(await client.enqueue(job));
+    await started;
+  }
+  const stop = t.mock.method(worker, "stop");
+  ["SIGTERM", "SIGTERM", "SIGINT"].forEach(process.listeners("SIGTERM").at(-1));
+  assert.deepEqual(stop.mock.calls.map((call) => call.arguments[0]), [undefined, undefined, 0]);
+  await worker.stop();
+  const ends = await Promise.all(ids.map((id) => client.execution(id)));
+  assert.deepEqual(ends.map((one) => one.attempts[0].outcome), ["COMPLETED", "INTERRUPTED"]);
+});
+
 test("a hook sees an error if the handler's result is discarded", async (t) => {
   const late = ({ execution, signal }) => Promise.all([once(signal, "abort"), client.cancel(execution)]);
   const worker = await work(t, { late });

@@ -2,6 +2,7 @@ from __future__ import annotations
 
 import contextlib
 import functools
+import inspect
 import math
 import queue
 import threading
@@ -206,7 +207,9 @@ class ConsumerRunner(Service[Delivery]):
         coroutines: Coroutines,
         abandoned: threading.Event,
     ) -> Reject | None:
-        def finish(_: object) -> None:
+        def finish(value: object) -> None:
+            if inspect.isgenerator(value) or inspect.isasyncgen(value):
+                raise TypeError("the handler is a generator, so it did not run: remove its yield")
             if abandoned.is_set():
                 raise InterruptedError("the drain time is over, so the event is delivered again")
 

@@ -119,6 +119,7 @@ class Context(Generic[Payload, Config]):
 
         That happens on cancellation, on a timeout, when the drain time runs out, or when the lease is lost.
         """
+        self._attempt.can_notice_stop = True
         return self._attempt.signal
 
     @cached_property

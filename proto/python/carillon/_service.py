@@ -35,6 +35,8 @@ class Service(abc.ABC, Generic[Argument]):
         self._drain_time, self._shares_loop = to_seconds(drain_time, "drain_time"), shares_loop
         self._keeps_threads, self._cancels_tasks = keeps_threads, cancels_tasks
         self._hooks: list[Hook[Argument]] = []
+        #: Whether the program has registered a hook, which may be a transaction.
+        self._may_roll_back = False
         self._async_hooks: list[AsyncHook[Argument]] = []
         self._exit_hooks: list[Callable[[], object]] = []
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
@@ -51,6 +53,7 @@ class Service(abc.ABC, Generic[Argument]):
                 "use around_async for an async one"
             )
         self._hooks.append(hook)
+        self._may_roll_back = True
         return hook
 
     def around_async(self, hook: AsyncHook[Argument]) -> AsyncHook[Argument]:

@@ -9,7 +9,7 @@ const { failure } = require("./reports");
 /** The state of one lease in the background thread. */
 class Attempt {
   claim = makeClaim();
-  /** Why the handler was asked to stop. It replaces what the handler returns. @type {Report | undefined} */
+  /** Why the handler was asked to stop. It can replace what the handler returns. @type {Report | undefined} */
   stop;
   abandonTime = Infinity;
   /** @type {Report | undefined} */

@@ -53,7 +53,11 @@ class Attempts {
     attempt.activityTime = now;
     if (message.kind === "log") attempt.log.write(message.text, message.stream);
     if (message.kind === "progress") attempt.progress = message.progress;
-    if (message.kind === "end") this.#conclude(attempt, attempt.stop ?? attempt.log.failure ?? message.report, now);
+    if (message.kind !== "end") return;
+    // A handler that could not notice an interruption has done all its work, which must not be repeated.
+    const { report } = message;
+    const stands = report.isWhole && report.complete && attempt.stop?.fail?.outcome === "INTERRUPTED";
+    this.#conclude(attempt, (stands ? undefined : attempt.stop) ?? attempt.log.failure ?? report, now);
   }
 
   /**

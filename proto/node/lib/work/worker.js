@@ -60,11 +60,26 @@ class Worker extends Service {
     const output = new Output(lease, masker, (message) => this.post(message));
     const outcome = new Outcome(masker, lease.maxResultBytes);
     const host = lease.host || this.#description.hello.labels.host;
-    const context = { ...inputs, host, signal, ...makeContext(secrets, output, outcome) };
+    // A hook may be a transaction, which rolls back after an interruption.
+    let canNoticeStop = this.hasHooks;
+    let shownSignal = signal;
+    const context = {
+      ...inputs,
+      ...makeContext(secrets, output, outcome),
+      host,
+      get signal() {
+        canNoticeStop = true;
+        return shownSignal;
+      },
+      set signal(value) {
+        shownSignal = value;
+      },
+    };
     if (!take(claim)) return undefined;
     try {
-      const invoke = () => this.invoke(lease.handler, context, signal);
-      return outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
+      const invoke = () => this.invoke(lease.handler, context, this.hasHooks ? signal : undefined);
+      const report = outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
+      return { ...report, isWhole: !canNoticeStop };
     } catch (error) {
       const { message, details } = describe(error);
       output.write(`${details}\n`, "STDERR");

@@ -26,9 +26,11 @@ class Attempt:
     activity = 0
     cancel_task: Callable[[], object] | None = None
     has_started = False
+    #: Whether the handler has read its signal, or runs in a hook that may undo its work.
+    can_notice_stop = False
 
     # The session sets these.
-    #: Set when the handler is asked to stop. This report replaces whatever the handler returns.
+    #: Set when the handler is asked to stop. See `overriding_stop`.
     stop: api.WorkRequest | None = None
     abandon_time = math.inf
     end: api.WorkRequest | None = None
@@ -58,6 +60,16 @@ class Attempt:
     @property
     def grace(self) -> float:
         return seconds(self.lease.kill_grace)
+
+    def overriding_stop(self, has_completed: bool) -> api.WorkRequest | None:
+        """Returns the report that replaces the handler's own, if the handler was asked to stop.
+
+        A handler that could not notice an interruption has done all its work, which must not be repeated.
+        """
+        stop = self.stop
+        if stop is None or self.can_notice_stop or self.cancel_task or self.end is not None:
+            return stop
+        return None if has_completed and stop.fail.outcome == api.Attempt.INTERRUPTED else stop
 
     def write(self, text: str, stream: int) -> None:
         if self.end is not None:

@@ -65,6 +65,7 @@ class Runner:
             output.current.set(attempt)
             if secrets:
                 output.with_secrets[attempt] = frozenset(secrets.values())
+        attempt.can_notice_stop = self.service._may_roll_back
         _traces.adopt(context.traceparent)
         end = self._call(function, types, context, attempt)
         output.with_secrets.pop(attempt, None)
@@ -84,8 +85,9 @@ class Runner:
         def finish(value: Any) -> api.WorkRequest:
             nonlocal end
             # The execution may run again, so a hook must not commit the handler's work.
-            if attempt.stop is not None and attempt.stop.fail.outcome != api.Attempt.CANCELLED:
-                end = attempt.stop
+            stop = attempt.overriding_stop(has_completed=True)
+            if stop is not None and stop.fail.outcome != api.Attempt.CANCELLED:
+                end = stop
                 cls = TimeoutError if end.fail.outcome == api.Attempt.TIMEOUT else InterruptedError
                 raise cls(end.fail.error)
             end = _completion(attempt, context, value, function)

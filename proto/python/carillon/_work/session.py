@@ -228,10 +228,10 @@ class Session:
     # Attempts
 
     def finished(self, attempt: Attempt, end: api.WorkRequest, now: float) -> None:
-        """Records that the handler has returned. If it was asked to stop, its result is ignored."""
+        """Records that the handler has returned."""
         self._abandoned.discard(attempt)
         if attempt.end is None:
-            self._conclude(attempt, attempt.stop or end, now)
+            self._conclude(attempt, attempt.overriding_stop(end.HasField("complete")) or end, now)
 
     def stop(self, time: float, now: float) -> None:
         """Stops accepting leases, and interrupts any attempts that are still running at `time`."""

@@ -7,20 +7,23 @@ import os
 import signal
 import sys
 import threading
+import time
 from collections.abc import Callable, Iterator
 from typing import Any
 
 #: The signal handlers that were installed before the first worker started.
 _replaced: dict[int, Any] = {}
 _stops: list[Callable[[bool], None]] = []
-_has_arrived = False
+#: When each signal first arrived.
+_arrivals: dict[int, float] = {}
+#: A signal to a process group arrives twice if a wrapper, such as `uv run`, also forwards it.
+_ECHO_SECONDS = 1
 _forking = threading.local()
 
 
 @contextlib.contextmanager
 def handled(stop: Callable[[bool], None], *numbers: int) -> Iterator[None]:
     """Calls `stop` on a signal, with True for a repeated one. All workers on the main thread stop together."""
-    global _has_arrived
     if threading.current_thread() is not threading.main_thread():
         yield
         return
@@ -32,15 +35,15 @@ def handled(stop: Callable[[bool], None], *numbers: int) -> Iterator[None]:
     finally:
         _stops.remove(stop)
         if not _stops:
-            _has_arrived = False
+            _arrivals.clear()
             _restore()
 
 
-def _arrived(*_: object) -> None:
-    global _has_arrived
+def _arrived(number: int, _: object) -> None:
+    now = time.monotonic()
+    first = _arrivals.setdefault(number, now)
     for stop in _stops:
-        stop(_has_arrived)
-    _has_arrived = True
+        stop(len(_arrivals) > 1 or now >= first + _ECHO_SECONDS)
 
 
 def _restore() -> None:

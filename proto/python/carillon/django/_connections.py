@@ -12,7 +12,7 @@ from .._service import Service
 
 def manage_connections(service: Service[Any]) -> None:
     """Gives each call of a handler of a `Worker` or `ConsumerRunner` its own database connections."""
-    service.around(_closing)
+    service._hooks.append(_closing)  # Unlike the hooks of `around`, this one undoes no work.
     service.around_async(_closing_async)
 
 

@@ -8,8 +8,7 @@ import inspect
 import os
 import socket
 import traceback
-from collections.abc import Awaitable, Callable
-from functools import partial
+from collections.abc import Awaitable
 from typing import Any
 
 from asgiref.sync import async_to_sync
@@ -99,10 +98,11 @@ def _wait_for_deploy(context: Context) -> bool:
 def _call(result: TaskResult[..., Any], context: Context) -> Any:
     task = result.task
     first = [TaskContext(task_result=result)] if task.takes_context else []
-    call = partial(task.func, *first, *result.args, **result.kwargs)
-    # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
-    is_async = inspect.iscoroutinefunction(task.func)
-    value = async_to_sync(_cancellable)(call, context) if is_async else call()
+    value = task.func(*first, *result.args, **result.kwargs)
+    # A regular decorator can hide that the function is async, so only the value tells.
+    if inspect.isawaitable(value):
+        # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
+        value = async_to_sync(_cancellable)(value, context)
     try:
         value = normalize_json(value)
         encode(value, "the result")
@@ -112,7 +112,7 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
     return value
 
 
-async def _cancellable(call: Callable[[], Awaitable[Any]], context: Context) -> Any:
+async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
     loop, task = asyncio.get_running_loop(), asyncio.current_task()
     assert task
 
@@ -123,14 +123,14 @@ async def _cancellable(call: Callable[[], Awaitable[Any]], context: Context) -> 
     context._attempt.cancel_task = cancel
     if context.signal.is_set():
         cancel()
-    return await call()
+    return await awaitable
 
 
 def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:
     """Sends `task_finished` unless another attempt follows."""
-    if context.signal.is_set():
+    if report := context._attempt.overriding_stop(status == TaskResultStatus.SUCCESSFUL):
         # The cluster receives the reason for the stop, and not what the function returned or raised.
-        stop = (context._attempt.stop or api.WorkRequest()).fail
+        stop = report.fail
         cls = TimeoutError if stop.outcome == api.Attempt.TIMEOUT else Exception
         has_failed = stop.outcome in (api.Attempt.TIMEOUT, api.Attempt.FAILED)
         if stop.outcome != api.Attempt.CANCELLED and not (has_failed and context.is_last_attempt):

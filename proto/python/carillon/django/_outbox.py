@@ -24,7 +24,7 @@ from .._errors import AlreadyExists, Error, InvalidArgument
 from .._nodes import logger
 from ._connections import close_connections
 from ._duplicates import Duplicates
-from ._results import ID_LABEL, local, time_of_id
+from ._results import ID_LABEL, REPLACEABLE_LABEL, local, time_of_id
 
 if TYPE_CHECKING:
     from django.db.models import QuerySet
@@ -111,6 +111,9 @@ class Outbox:
             except Exception as error:
                 self.client._nodes.warn(f"cannot read the unsent tasks: {error}")
                 close_connections()
+            # A pool may have only as many connections as the worker has slots.
+            if connections[self._database].settings_dict["OPTIONS"].get("pool"):
+                close_connections()
             stop.wait(_POLL_SECONDS)
         close_connections()
 
@@ -145,7 +148,8 @@ class Outbox:
                 answer = self.client.call(
                     method, request, idempotency_key=row.id, call_timeout=self._timeout
                 )
-                if answer.disposition not in (answer.CREATED, answer.AFTER):
+                is_duplicate = answer.disposition not in (answer.CREATED, answer.AFTER)
+                if is_duplicate or REPLACEABLE_LABEL in request.labels:
                     self.duplicates.add(row.id, answer.execution)
         except Error as error:
             self._keep(row, error)

@@ -26,6 +26,8 @@ from ._tasks import cluster_priority, fits_inner_function
 ID_LABEL = "django-task"
 #: Marks a task whose decorators kept the sender from checking its arguments.
 UNCHECKED_LABEL = "django-unchecked"
+#: Marks a task whose execution a later duplicate may take over, which replaces the label with its ID.
+REPLACEABLE_LABEL = "django-replaceable"
 _STATUSES = {
     api.Execution.PENDING: TaskResultStatus.READY,
     api.Execution.DELAYED: TaskResultStatus.READY,

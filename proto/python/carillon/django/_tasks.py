@@ -22,6 +22,8 @@ T = TypeVar("T", bound="Task[..., Any]")
 
 #: For each backend's alias, its tasks by their dotted paths, without the changes of `using`.
 defined: dict[str, dict[str, Task[..., Any]]] = {}
+#: The aliases and dotted paths that several functions share.
+ambiguous: set[tuple[str, str]] = set()
 #: The arguments of `job`, by the task's dotted path.
 job_options: dict[str, dict[str, Any]] = {}
 running: ContextVar[Context | None] = ContextVar("carillon_task", default=None)

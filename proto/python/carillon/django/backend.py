@@ -63,7 +63,9 @@ class CarillonBackend(BaseTaskBackend):
     def validate_task(self, task: Task[..., Any]) -> None:
         """Django calls this method for every new task, which is how the backend learns of them."""
         super().validate_task(task)
-        self._defined.setdefault(task.module_path, task)
+        if self._defined.setdefault(task.module_path, task).func is not task.func:
+            # Only `jobs` raises the error, because a shell may reload a module.
+            _tasks.ambiguous.add((self.alias, task.module_path))
 
     def enqueue(
         self, task: Task[Any, Any], args: list[Any], kwargs: dict[str, Any]
@@ -72,7 +74,10 @@ class CarillonBackend(BaseTaskBackend):
         _tasks.check_arguments(task, args, kwargs)
         outbox, defined = self.outbox, self._defined[task.module_path]
         result = results.new_result(task, results.new_id(), {"args": [*args], "kwargs": kwargs}, {})
-        outbox.add(result.id, results.request_of(result, defined, self._job_name(task)))
+        request = results.request_of(result, defined, self._job_name(task))
+        if self._job_options(task).get("deduplication"):
+            request.labels[results.REPLACEABLE_LABEL] = "true"
+        outbox.add(result.id, request)
         task_enqueued.send(type(self), task_result=result)
         return result
 
@@ -93,7 +98,7 @@ class CarillonBackend(BaseTaskBackend):
                 execution = self.outbox.client.execution(id)
                 if execution.labels.get(results.ID_LABEL, execution.id) == result_id:
                     return results.result_of(self._task(execution.job), result_id, execution)
-        elif results.time_of_id(result_id) and (id := self.outbox.duplicates.execution(result_id)):
+        if results.time_of_id(result_id) and (id := self.outbox.duplicates.execution(result_id)):
             with contextlib.suppress(NotFound):
                 execution = self.outbox.client.execution(id)
                 return results.result_of(self._task(execution.job), result_id, execution)
@@ -104,7 +109,12 @@ class CarillonBackend(BaseTaskBackend):
         self._import_tasks()
         jobs = Jobs(self.options["NAME"])
         for path, task in sorted(self._defined.items()):
-            options = {**self.options["JOBS"], **_tasks.job_options.get(path, {})}
+            if (self.alias, path) in _tasks.ambiguous:
+                raise InvalidTask(
+                    f"several tasks have the path {path}, so a worker cannot tell them apart: "
+                    "define a function with its own name for each"
+                )
+            options = self._job_options(task)
             options["name"] = self._job_name(task)
             indexed = options.get("indexed_labels") or []
             options["indexed_labels"] = [*indexed, {"key": results.ID_LABEL}]
@@ -157,6 +167,9 @@ class CarillonBackend(BaseTaskBackend):
             None, [getattr(settings, "ROOT_URLCONF", ""), *self.options["IMPORTS"]]
         ):
             importlib.import_module(module)
+
+    def _job_options(self, task: Task[..., Any]) -> dict[str, Any]:
+        return {**self.options["JOBS"], **_tasks.job_options.get(task.module_path, {})}
 
     def _job_name(self, task: Task[..., Any]) -> str:
         own = _tasks.job_options.get(task.module_path, {}).get("name") or task.module_path

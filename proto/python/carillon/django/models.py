@@ -23,7 +23,7 @@ class UnsentTask(models.Model):
 
 
 class DeduplicatedTask(models.Model):
-    """A task for which the cluster created no execution, because another one does its work."""
+    """A task whose execution lacks its ID, or may lose it, because of deduplication."""
 
     id: models.CharField[str, str] = models.CharField(primary_key=True, max_length=64)
     #: The `NAME` in the backend's options.
