@@ -32,7 +32,7 @@ class ContextTests(Case):
             """
         self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
 
-    def test_node_keeps_large_integers_unless_the_file_declines(self):
+    def test_node_keeps_large_integers_on_request_and_otherwise_warns(self):
         large = 2**60 + 1
         payload = [large, -large, 2**53 - 1, 0.1234567890123456, f'"{large}', {"startsWith": 1}]
         function = "(c) => (c.emit('a.b', c.payload), [typeof c.payload[2], c.payload, c.config.a])"
@@ -43,19 +43,14 @@ class ContextTests(Case):
 
         for end in [
             attempt("a.ts", f"export const exactIntegers = true, go = {function}"),
-            attempt("a.mjs", f"export const go = {function}"),
             attempt("a.cjs", f"module.exports = {{ go: {function}, exactIntegers: true }}"),
         ]:
             self.assertEqual(end["result"], ["number", payload, large])
             self.assertEqual(end["events"][0]["payload"], payload)
-        source = "export const go = (c) => [typeof c.payload[0], JSON.stringify(c.payload[0])]"
-        for option, value, result in [
-            ("", large, ["bigint", str(large)]),
-            ("", 10**20, ["number", str(10**20)]),
-            (", exactIntegers = true", 10**20, ["bigint", str(10**20)]),
-            (", exactIntegers = false", large, ["number", "1152921504606847000"]),
-        ]:
-            self.assertEqual(attempt("a.mjs", source + option, [value])["result"], result)
+            self.assertNotIn("2^53", end["log"])
+        for values, warns in (payload, True), (payload[2:], False):
+            end = attempt("a.mjs", "export const go = (c) => typeof c.payload[0]", values, 1)
+            self.assertEqual((end["result"], "2^53" in end["log"]), ("number", warns))
 
     def test_python(self):
         source = """

@@ -8,37 +8,21 @@ const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
-const { stringify } = JSON;
-const unmark = (text) => text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1");
 
-/** `areExact` is the file's `exactIntegers`. Without it, only digits that would change make a bigint. */
-export const integers = { areExact: undefined };
+/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
+export const integers = { areExact: false, wereRounded: false };
 
-/** Replaces JSON.stringify once the input has a bigint, so that a function can log or forward its input. */
-function stringifyBigInts(...values) {
-  try {
-    return stringify(...values);
-  } catch (error) {
-    if (BigInt.prototype.toJSON || !/BigInt/.test(error?.message)) throw error;
-  }
-  try {
-    BigInt.prototype.toJSON = function () { return MARK + this; };
-    return unmark(stringify(...values));
-  } finally {
-    delete BigInt.prototype.toJSON;
-  }
-}
-
-/** Like JSON.parse, but an integer beyond 2^53 can become a bigint. */
-function fromJSON(content, areExact = integers.areExact) {
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+function fromJSON(content) {
   const text = String(content);
-  const isLarge = (token) => !Number.isSafeInteger(+token) && (areExact ?? String(+token) !== token);
-  const mark = (token) => (/^-?\d+$/.test(token) && isLarge(token) ? `"${MARK}${token}"` : token);
+  const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
   const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
-  if (marked === text) return JSON.parse(text);
-  if (JSON.stringify === stringify) JSON.stringify = stringifyBigInts;
-  const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
-  return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  if (marked !== text && integers.areExact) {
+    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  }
+  integers.wereRounded ||= marked !== text;
+  return JSON.parse(text);
 }
 
 /** Writes the whole text, and waits if the pipe is currently full. */
@@ -63,7 +47,7 @@ export function report(line) {
 export function toJSON(value, what) {
   const paths = new Map();
   const text = JSON.stringify(value, function (key, item) {
-    if (typeof item === "bigint") return MARK + item;
+    if (integers.areExact && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
@@ -71,12 +55,12 @@ export function toJSON(value, what) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return unmark(text);
+  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
 }
 
 function unfitKind(item) {
   if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
-  if (["function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
   if (item instanceof Error) return "an Error: throw it, or return its message";
@@ -156,6 +140,7 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
+  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -199,7 +184,7 @@ export function makeContext(signal, isCurrent) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      send({ name, key: String(key), payload: json && fromJSON(json, true), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && fromJSON(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => send({ final: true }),

@@ -115,7 +115,7 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  integers.areExact = exported.exactIntegers ?? exported.default?.exactIntegers;
+  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -139,6 +139,10 @@ async function finishWrites() {
 }
 
 async function call(handler, context) {
+  if (integers.wereRounded) {
+    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
+    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
+  }
   let value;
   try {
     // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
@@ -176,8 +180,8 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  // The first context was made before the file could set `exactIntegers`.
-  await call(handler, integers.areExact === undefined ? context : begin());
+  // The first context was made before the file could ask for exact integers.
+  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();

@@ -1841,37 +1841,21 @@ const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
-const { stringify } = JSON;
-const unmark = (text) => text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1");
 
-/** `areExact` is the file's `exactIntegers`. Without it, only digits that would change make a bigint. */
-export const integers = { areExact: undefined };
+/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
+export const integers = { areExact: false, wereRounded: false };
 
-/** Replaces JSON.stringify once the input has a bigint, so that a function can log or forward its input. */
-function stringifyBigInts(...values) {
-  try {
-    return stringify(...values);
-  } catch (error) {
-    if (BigInt.prototype.toJSON || !/BigInt/.test(error?.message)) throw error;
-  }
-  try {
-    BigInt.prototype.toJSON = function () { return MARK + this; };
-    return unmark(stringify(...values));
-  } finally {
-    delete BigInt.prototype.toJSON;
-  }
-}
-
-/** Like JSON.parse, but an integer beyond 2^53 can become a bigint. */
-function fromJSON(content, areExact = integers.areExact) {
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+function fromJSON(content) {
   const text = String(content);
-  const isLarge = (token) => !Number.isSafeInteger(+token) && (areExact ?? String(+token) !== token);
-  const mark = (token) => (/^-?\d+$/.test(token) && isLarge(token) ? `"${MARK}${token}"` : token);
+  const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
   const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
-  if (marked === text) return JSON.parse(text);
-  if (JSON.stringify === stringify) JSON.stringify = stringifyBigInts;
-  const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
-  return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  if (marked !== text && integers.areExact) {
+    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
+  }
+  integers.wereRounded ||= marked !== text;
+  return JSON.parse(text);
 }
 
 /** Writes the whole text, and waits if the pipe is currently full. */
@@ -1896,7 +1880,7 @@ export function report(line) {
 export function toJSON(value, what) {
   const paths = new Map();
   const text = JSON.stringify(value, function (key, item) {
-    if (typeof item === "bigint") return MARK + item;
+    if (integers.areExact && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
@@ -1904,12 +1888,12 @@ export function toJSON(value, what) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return unmark(text);
+  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
 }
 
 function unfitKind(item) {
   if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
-  if (["function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
   if (item instanceof Error) return "an Error: throw it, or return its message";
@@ -1989,6 +1973,7 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
+  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -2032,7 +2017,7 @@ export function makeContext(signal, isCurrent) {
         throw new TypeError(`notBefore must be a Date, not ${format("%o", notBefore)}`);
       }
       const json = toJSON(payload, `the payload of ${name}`);
-      send({ name, key: String(key), payload: json && fromJSON(json, true), not_before: notBefore?.toISOString() });
+      send({ name, key: String(key), payload: json && fromJSON(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (duration) => send({ retry_after: seconds(duration, "retryAfter") }),
     noRetry: () => send({ final: true }),
@@ -2166,7 +2151,7 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  integers.areExact = exported.exactIntegers ?? exported.default?.exactIntegers;
+  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -2190,6 +2175,10 @@ async function finishWrites() {
 }
 
 async function call(handler, context) {
+  if (integers.wereRounded) {
+    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
+    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
+  }
   let value;
   try {
     // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
@@ -2227,8 +2216,8 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  // The first context was made before the file could set `exactIntegers`.
-  await call(handler, integers.areExact === undefined ? context : begin());
+  // The first context was made before the file could ask for exact integers.
+  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
