@@ -46,7 +46,7 @@ extension HTML {
     let remedy = DisplayName.description(failure.remedy, of: failure, fields: fields)
     return """
       <p>\(advice(DisplayName.message(of: failure, fields: fields)))</p>\(mistake(failure, in: filter))\
-      \(if: !remedy.isEmpty, "<p>\(advice(remedy))</p>")
+      \(if: !remedy.isEmpty, "<p>\(remedy)</p>")
       """
   }
 
