@@ -110,7 +110,10 @@ export interface ServiceOptions extends ConnectionOptions {
   concurrency?: number;
   /** The time that running handlers get after `stop`. The default is 30 seconds. */
   drainTime?: Duration;
-  /** Whether SIGTERM and SIGINT call `stop`. Repeated after a second, they end the drain. The default is true. */
+  /**
+   * Whether SIGTERM and SIGINT call `stop`. The default is true. Another signal ends the drain time, unless it
+   * repeats the first one within a second.
+   */
   handleSignals?: boolean;
 }
 

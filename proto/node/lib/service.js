@@ -8,7 +8,9 @@ const { CarillonError } = require("./errors");
 const { quoted } = require("./text");
 const { now, toSeconds } = require("./time");
 
-const NO_NEXT = "a hook returned before it called next(): await the call, or return null to skip the handler";
+const LATE_NEXT = "a hook called next() after its work was reported as a success: await the call in the hook";
+/** How long a hook that has returned nothing may take to call `next`, as in a transaction that it did not await. */
+const LATE_NEXT_SECONDS = 2;
 const SIGNALS = ["SIGINT", "SIGTERM"];
 /** A signal to a process group arrives twice if a wrapper, such as `npm start`, also forwards it. */
 const ECHO_SECONDS = 1;
@@ -23,6 +25,10 @@ class Service extends EventEmitter {
   #handlers = new Map();
   /** @type {((input: Input, next: () => Promise<unknown>) => unknown)[]} */
   #hooks = [];
+  /** The indexes of the hooks that skip handlers on purpose, so that only their first skip is delayed. */
+  #skippingHooks = new Set();
+  /** @type {Caller | undefined} */
+  #caller;
   /** @type {Map<string, AbortController>} */
   #running = new Map();
   /** @type {threads.Worker | undefined} */
@@ -46,7 +52,7 @@ class Service extends EventEmitter {
     if (!name || typeof name !== "string" || typeof handler !== "function") {
       throw new TypeError(`invalid handler ${quoted(name)}: pass a name and a function`);
     }
-    if (isGeneratorFunction(handler)) throw new TypeError(`the handler '${name}' is a generator: use a function`);
+    if (isGeneratorFunction(handler)) throw new TypeError(`the handler '${name}' is a generator: remove its *`);
     if (this.#handlers.has(name)) throw new Error(`the handler '${name}' is already registered`);
     if (this.#thread) throw new Error(`register the handler '${name}' before you call run()`);
     this.#handlers.set(name, handler);
@@ -105,14 +111,25 @@ class Service extends EventEmitter {
     if (depth < this.#hooks.length) {
       /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
       let call;
-      let isSkipped = false;
+      let onCall = () => {};
       const replacement = await this.#hooks[depth](input, () => {
-        call = isSkipped ? Promise.reject(new Error(NO_NEXT)) : this.invoke(name, input, discarded, depth + 1);
+        onCall();
+        call = this.invoke(name, input, discarded, depth + 1);
         call.catch(() => {}); // A rejection that the hook does not await must not end the process.
         return call;
       });
-      isSkipped = !call;
-      if (isSkipped && replacement === undefined) throw new Error(NO_NEXT);
+      if (!call && replacement === undefined && !this.#skippingHooks.has(depth)) {
+        await new Promise((resolve) => {
+          const timer = setTimeout(() => resolve(this.#skippingHooks.add(depth)), LATE_NEXT_SECONDS * 1000);
+          onCall = () => resolve(clearTimeout(timer));
+        });
+      }
+      if (!call) {
+        onCall = () => {
+          this.#skippingHooks.delete(depth);
+          this.#caller?.warn(LATE_NEXT);
+        };
+      }
       const result = await call;
       return replacement === undefined ? result : replacement;
     }
@@ -134,7 +151,7 @@ class Service extends EventEmitter {
     if (this.#thread) throw new Error("run() has already been called");
     if (this.#handlers.size === 0) throw new Error("there are no handlers: add one with handler(name, function)");
     const { concurrency, drainTime, handleSignals, onWarning, connection } = this.#settings;
-    const caller = new Caller({ ...connection, onWarning });
+    const caller = (this.#caller = new Caller({ ...connection, onWarning }));
     const workerData = { ...data, connection, concurrency, drainTime, names: [...this.#handlers.keys()] };
     // The program's preloaded modules and loaders must not run a second time.
     const env = { ...process.env, NODE_OPTIONS: "" };

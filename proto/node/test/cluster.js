@@ -88,6 +88,7 @@ test("a hook loses neither the handler's result nor its error", async (t) => {
     awaits: async (next) => void (await next()),
     catches: (next) => next().catch(() => {}),
     forgets: (next) => void next(),
+    delays: (next) => void setImmediate(next),
     retries: (next) => next().catch(next),
   };
   const hooked = async ({ payload }) => (payload.failures-- > 0 ? assert.fail("declined") : 7);
@@ -98,13 +99,18 @@ test("a hook loses neither the handler's result nor its error", async (t) => {
   }
 });
 
-test("work that never ran is a success only if a hook says so", async (t) => {
+test("a hook can skip a handler, and causes a warning if it runs the handler later", async (t) => {
   let late;
-  const worker = await work(t, { skipped: () => 7 });
-  worker.around(({ payload }, next) => (payload.skips ? null : void (late = next)));
-  await assert.rejects(run("skipped", {}), /before it called next/);
-  await assert.rejects(late(), /before it called next/);
-  assert.equal(await run("skipped", { skips: true }), null);
+  const warnings = [];
+  await client.applyJob("skipped", { retries: 0 });
+  const worker = start(t, new Worker({ handlers: { skipped: () => 7 }, onWarning: (text) => warnings.push(text) }));
+  worker.around((_, next) => void (late = next));
+  assert.equal(await run("skipped", {}), undefined);
+  assert.equal(await late(), 7);
+  assert.match(warnings.join(), /await the call/);
+});
+
+test("a generator is not a valid handler", () => {
   assert.throws(() => new ConsumerRunner({ handlers: { *audit() {} } }), /is a generator/);
 });
 
