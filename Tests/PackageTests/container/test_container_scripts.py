@@ -69,7 +69,7 @@ class ScriptTests(unittest.TestCase):
     def test_when_a_node_may_stop(self):
         self.stand_in("sleep", "exec /bin/sleep 0.05")
         self.stand_in("carillon-probe", '[ "$2" != n2 ] || echo "$METRICS"')
-        in_snapshot = 90000
+        in_snapshot, disk_full = 90000, 7
         cases = [
             # the lag of n1, n2 …, None for one that is down; the objection; the impaired nodes
             ([0, 0, 0], None),
@@ -80,14 +80,17 @@ class ScriptTests(unittest.TestCase):
             ([0, 0, 0, 0, None], None),
             ([0, 0, 0, 20000, None], "n4 has not caught up"),
             ([in_snapshot, 0, 0], None),
-            ([0, 0, in_snapshot], "a voter is not storing new entries"),
+            ([in_snapshot, 0, None], "only 2 of 3 voters are up"),
+            ([0, 0, 0, 0, in_snapshot], None),
+            ([0, 0, in_snapshot], "n3 has not caught up"),
+            ([0, 0, disk_full], "a voter is not storing new entries"),
             ([0, 0], None),
             ([], None),
             ([0, 0, 0], None, "n1"),
             ([0, 0, 0], "n3 is impaired", "n3"),
         ]
         for lags, objection, *impaired in cases:
-            unusable = len(impaired) + lags.count(in_snapshot)
+            unusable = len(impaired) + lags.count(in_snapshot) + lags.count(disk_full)
             up = sum(lag is not None for lag in lags)
             lines = [
                 f"carillon_is_leader {int(bool(lags))}",
