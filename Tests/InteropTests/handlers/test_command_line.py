@@ -54,6 +54,29 @@ class CommandLine(unittest.TestCase):
         self.assertEqual(self.ctl("execution list --job after --failed -o name"), "")
         self.ctl("job get before", statuses=[66])
 
+    def test_kept_definition_follows_a_renamed_job_in_every_requeue(self):
+        self.ctl("job create early --command false")
+        self.ctl("job create chain --step early")
+        self.ctl("run chain --wait", statuses=[1])
+        self.ctl("job create spare --command true")
+        self.ctl("job update chain --step spare")
+        self.ctl("job rename early late")
+        self.ctl("job create early --command true")
+        for job in "late", "chain":
+            self.addCleanup(self.ctl, "job delete --yes", job)
+        for _ in range(2):
+            self.ctl("retry chain --keep-definition --wait", statuses=[1])
+        self.assertEqual(len(self.ctl("execution list --job late -o name").split()), 3)
+
+    def test_recreated_secret_of_a_channel_is_open_to_jobs_only_on_request(self):
+        self.ctl("secret set pager", stdin="https://pager.invalid/")
+        self.ctl("notification channel create pager --url-secret pager")
+        for flag, is_closed in ("", True), ("--jobs", False):
+            self.ctl("secret delete pager --yes")
+            self.ctl(f"secret set pager {flag}", stdin="https://pager.invalid/")
+            secret = json.loads(self.ctl("secret get pager -o json"))
+            self.assertEqual(secret.get("noJobs", False), is_closed)
+
     def test_lines_that_cannot_be_meant_are_refused(self):
         self.assertIn("512MiB", self.refusal("job create small --command true --memory 512"))
         self.assertIn("before --", self.refusal("run -- uptime --on db1"))

@@ -74,6 +74,24 @@ class Roles(unittest.TestCase):
         eventually("the request", lambda: "unit=EUR" in self.ctl("execution", "approvals"))
         self.assertRegex(self.ctl("execution", "approvals"), "values +unit=EUR\n +payload")
 
+    def apply_module(self, name, **job):
+        folder = self.cluster.directory / name
+        folder.mkdir(exist_ok=True)
+        jobs = {"handlers": [{"name": "refund", "command": "true", **job}]}
+        manifest = {"name": name, "capabilities": {"jobs": jobs}}
+        (folder / "module.json").write_text(json.dumps(manifest))
+        self.ctl("module", "apply", folder)
+
+    def test_only_an_admin_enables_a_module_that_replaces_an_approval_rule(self):
+        self.apply_module("lax")
+        self.ctl("module", "disable", "lax")
+        self.apply_module("strict", approval={"by": "admin"})
+        self.ctl("job", "update", "refund", "--module", "lax")
+        self.ctl("module", "disable", "strict")
+        token = self.grant("deployer", "operator")
+        self.assertIn("admin", self.ctl("module", "enable", "lax", token=token, status=DENIED))
+        self.ctl("module", "enable", "lax")
+
     def last_backup(self):
         lines = self.cluster.ctl("doctor", "-o", "json", statuses=None).splitlines()
         return next(f["finding"] for f in map(json.loads, lines) if f["check"] == "backup")
