@@ -1,4 +1,4 @@
-"""What an operator sees while the disk of the only node hangs."""
+"""What an operator sees while a node's disk hangs or is full."""
 
 import http.client
 import unittest
@@ -47,3 +47,19 @@ class Progress(unittest.TestCase):
             eventually(f"the cause in {name}", lambda read=read: "n1 cannot sync" in read())
         series = 'carillon_member_impaired{member="n1",cause="log_sync"} 1'
         eventually("the metric", lambda: series in get(node.metrics_port, "/metrics")[1])
+
+    def test_a_voter_with_a_full_disk_adds_no_redundancy(self):
+        cluster = self.enterContext(Cluster(3, metrics=True)).start()
+
+        def reports(*lines):
+            metrics = get(cluster.nodes[cluster.leader()].metrics_port, "/metrics")[1]
+            return set(lines) <= set(metrics.splitlines())
+
+        eventually("redundancy", lambda: reports("carillon_voters_tolerated 1"))
+        follower = cluster.nodes[cluster.roles()[-1]]
+        follower.kill()
+        follower.environment |= {"CARILLON_DISK_CRITICAL": str(1 << 40)}
+        cluster.start()
+        eventually("the full disk", lambda: "FULL" in cluster.ctl("status"))
+        expected = "carillon_voters_up 3", "carillon_voters_tolerated 0"
+        eventually("no redundancy", lambda: reports(*expected))
