@@ -129,14 +129,17 @@ enum AccessPages {
   }
 
   private static func details(_ event: AuditEvent) -> HTML {
-    var facts = event.changes.map { change -> (String, HTML?) in
+    var facts = event.changes.map { change -> HTML in
       let value = change.after.isEmpty ? "(not set)" : change.after
-      return (change.field, .code(change.before.isEmpty ? value : change.summary(maxBytes: .max)))
+      let text = change.before.isEmpty ? value : change.summary(maxBytes: .max)
+      return .code("\(change.field): \(text)")
     }
-    if !event.execution.isEmpty { facts.insert(("execution", .execution(event.execution)), at: 0) }
+    if !event.execution.isEmpty {
+      facts.insert("Execution \(HTML.execution(event.execution))", at: 0)
+    }
     guard !facts.isEmpty else { return "" }
     let note: HTML = event.truncated ? "<p>Some values are shortened or missing.</p>" : ""
-    return .fold("Values", HTML.facts(facts) + note)
+    return .fold("Values", HTML(facts, separator: "<br>") + note)
   }
 
   static func scope(_ binding: Binding) -> HTML {

@@ -126,10 +126,10 @@ enum IncidentPages {
     let pages: [String: Link] = [
       "hosts": .host(subject), "queue": .queue(subject), "module": .module(subject),
       "freeze": .freezes, "notices": .notices, "heartbeat": .noticeSettings,
-      "consumers": .consumers, "tokens": .access, "authors": .schedules,
+      "consumers": .consumers, "tokens": .access, "authors": .schedules, "workers": .workers,
     ]
     let page = pages[String(incident.id.prefix { $0 != "/" })]
-    return page.map { .link("View and resolve", $0) } ?? .excerpt(incident.nextStep, bytes: 400)
+    return page.map { .link("View and resolve", $0) } ?? .advice(incident.nextStep)
   }
 
   private static func summary(of incident: Incident) -> HTML {
