@@ -16,6 +16,8 @@ class FirstHour(ConsoleTest):
     def start(self, **options):
         cluster = Cluster(1, "--workers", 2, console=True, key=True, **options)
         self.site = self.enterContext(cluster).start()
+        # The page must stop refreshing before its node stops.
+        self.addCleanup(self.page.close)
         self.site.url = f"http://127.0.0.1:{cluster.nodes['n1'].console_port}"
 
     def item(self, title):
