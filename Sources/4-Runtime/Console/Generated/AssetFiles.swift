@@ -409,6 +409,9 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td.actions { order: 2; margin-left: auto }
   tr:has(> td.actions > :only-child) { position: relative; min-height: 61px; padding-right: 96px }
   td.actions:has(> :only-child) { position: absolute; right: 12px; width: 84px }
+  /* "Acknowledge" is too long for that column. */
+  #incidents tbody tr { padding-right: 12px }
+  #incidents td.actions { position: static; width: auto }
   td.actions > .button:only-child, td.actions > :only-child button {
     padding-inline: 6px; white-space: normal; overflow-wrap: normal; line-height: 16px;
     text-align: center;
