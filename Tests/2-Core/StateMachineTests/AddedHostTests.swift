@@ -6,11 +6,11 @@ import Units
 
 /// Each test starts with the worker `gate`, which serves the hosts `web1` and `web2`.
 @Suite struct AddedHostTests {
-  private static let features =
+  static let features =
     WorkerFeature.allCases.map(\.rawValue) + ["launcher:ssh", "ssh/stop-anywhere"]
 
-  private var node = SingleNode()
-  private var gate = RecordID.none
+  var node = SingleNode()
+  var gate = RecordID.none
 
   init() throws {
     let value = SealedValue(key: KeyID(1), box: Bytes(repeating: 1, count: 40)).encoded()
@@ -24,7 +24,7 @@ import Units
   }
 
   @discardableResult
-  private mutating func server(
+  mutating func server(
     _ host: String, features: [String] = AddedHostTests.features, by principal: String = "ann"
   ) -> RecordID {
     node.worker(on: host, by: principal) {
@@ -33,7 +33,7 @@ import Units
   }
 
   @discardableResult
-  private mutating func add(_ name: String, _ change: (inout AddHostRequest) -> Void = { _ in })
+  mutating func add(_ name: String, _ change: (inout AddHostRequest) -> Void = { _ in })
     -> CommandOutcome
   {
     var request = AddHostRequest(host: name, labels: [Label("role", "web")], replace: true)
@@ -44,7 +44,7 @@ import Units
   }
 
   @discardableResult
-  private mutating func run(
+  mutating func run(
     on selector: String = "host = web1", _ change: (inout Job) -> Void = { _ in }
   ) throws -> RecordID {
     _ = node.job("a") {
@@ -54,21 +54,21 @@ import Units
     return try node.newExecution("a")
   }
 
-  private func place(_ grant: Grant) -> String {
+  func place(_ grant: Grant) -> String {
     node.machine.liveExecution(grant.execution)?.workerHost ?? ""
   }
 
-  private mutating func places() throws -> [String] {
+  mutating func places() throws -> [String] {
     try node.settleFlows()
     let grants = node.startAll()
     return grants.map(place).sorted()
   }
 
-  private func host(_ name: String) -> Host {
+  func host(_ name: String) -> Host {
     node.query(.getHost, GetHostRequest(host: name)).message(Host.self) ?? Host()
   }
 
-  private mutating func end(
+  mutating func end(
     _ grant: Grant, _ outcome: Attempt.Outcome, reason: String, by session: RecordID
   ) {
     let fail = Fail(
@@ -77,7 +77,7 @@ import Units
     node.send(.fail, FailExecutionRequest(session: session.text, fail: fail))
   }
 
-  private mutating func secrets(of grant: Grant, by session: RecordID) -> [String]? {
+  mutating func secrets(of grant: Grant, by session: RecordID) -> [String]? {
     let request = ResolveSecretsRequest(
       session: session.text, execution: grant.execution.text, token: grant.token.rawValue)
     return node.send(.resolveSecrets, request).message(ResolveSecretsResponse.self)?.values.map(
@@ -238,68 +238,6 @@ import Units
     #expect(
       node.send(.forgetHost, ForgetHostRequest(host: "web2"), principal: "bob").reason
         == .permissionDenied)
-  }
-
-  @Test mutating func unreachableHostHoldsItsWorkAndAlertsUntilATestSucceeds() throws {
-    let id = try run()
-    let first = try node.startPart()
-    end(first, .failed, reason: "NOT_STARTED", by: gate)
-    node.tick(after: .milliseconds(1))
-    #expect(host("web1").state == .online)
-    node.fail(try node.startPart())
-    #expect(host("web1").connectionTest?.error == "the connection test of host 'web1' failed: no")
-    #expect(node.machine.absentHosts.map(\.name) == ["web1"])
-    node.tick(after: .seconds(5))
-    #expect(try places().isEmpty)
-    node.tick(after: .seconds(6))
-    node.complete(try node.startPart())
-    #expect(node.machine.absentHosts.isEmpty)
-    #expect(try node.startPart().execution == id)
-  }
-
-  private mutating func failLogin(_ grant: Grant) {
-    var fail = Fail(
-      execution: grant.execution.text, token: grant.token.rawValue, reason: "NOT_STARTED")
-    fail.exitCode = LauncherName.unreachableStatus
-    node.send(.fail, FailExecutionRequest(session: gate.text, fail: fail))
-    node.tick(after: .milliseconds(1))
-  }
-
-  @Test mutating func failedLoginUsesNoRetryAndHoldsTheOtherRuns() throws {
-    let first = try run { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
-    let grant = try node.startPart()
-    let second = try node.newExecution("a")
-    failLogin(grant)
-    let tests = node.startAll()
-    #expect(tests.count == 1 && tests.first?.jobName != "a")
-    for test in tests { failLogin(test) }
-    #expect(host("web1").awayReason == .unreachable)
-    try node.continueReloaded()
-    node.tick(after: .seconds(11))
-    node.complete(try node.startPart())
-    let started = node.startAll().map(\.execution)
-    #expect(Set(started) == [first, second])
-  }
-
-  @Test mutating func failedLoginsEndTheRunIfTheTestsKeepPassing() throws {
-    let id = try run { $0.retry = RetryPolicy(retries: 0) }
-    for _ in 0..<5 {
-      failLogin(try node.startPart())
-      node.complete(try node.startPart())
-    }
-    failLogin(try node.startPart())
-    #expect(node.finished(id)?.state == .failed)
-  }
-
-  @Test mutating func failedLoginToTheJobsOwnSSHHostUsesARetryAndHasNoExitCode() throws {
-    let id = try run(on: "") {
-      ($0.launcher, $0.retry) = ("ssh", RetryPolicy(retries: 0))
-      $0.retry?.finalExitCodes = [255]
-    }
-    failLogin(try node.startPart())
-    let ended = node.query(.getExecution, GetExecutionRequest(execution: id.text)).message(
-      Execution.self)
-    #expect(ended?.endReason == "OUT_OF_RETRIES" && ended?.attempts.first?.exitCode == nil)
   }
 
   @Test mutating func fleetRunWaitsForHostsThatHaveNoWorker() throws {
