@@ -169,7 +169,7 @@ extension StateMachine {
       let isRecurrence = began > max(thread.lastMessage, state.start + AlertThread.day)
       if found == nil, isRecurrence { thread.messages = 0 }
     }
-    // A run that waits although it has a worker is no longer held back by the acknowledged cause.
+    // A run that has a worker but still waits is a new problem, which nobody has acknowledged.
     if alert.incident.kind != .job, alert.notice.health?.reason == .waitingTooLong {
       noteFailures(["backlog"], in: alert.incident, &output)
     }
