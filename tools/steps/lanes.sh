@@ -117,13 +117,13 @@ alone() { side_by_side "$*"; }
 # in_foreground STEP: runs the step in the foreground, so that it can read from the terminal.
 in_foreground() { if [ "$dry_run" = yes ]; then echo "$1"; else run_step "$1"; fi; }
 
+declare -A idle_groups=()
 # start_in_idle_time STEP: runs the step in parallel with later steps, using only the CPU time that they leave idle.
 start_in_idle_time() {
-  idle_group='' idle_step=$1
   is_selected "$1" || return 0
   [ "$dry_run" = no ] || { echo "$1 &"; return; }
   in_background run_idle_step "$1"
-  idle_group=$!
+  idle_groups[$1]=$!
 }
 
 run_idle_step() {
@@ -132,12 +132,13 @@ run_idle_step() {
 }
 
 wait_for_idle_time() {
-  [ -n "${idle_group:-}" ] || return 0
+  local name
+  [ ${#idle_groups[@]} -gt 0 ] || return 0
   touch "$work/idle-time-ended"
-  wait_for_lane "$idle_group" " $idle_step"
+  for name in "${!idle_groups[@]}"; do wait_for_lane "${idle_groups[$name]}" " $name"; done
 }
 
-# Succeeds once the run waits only for the step in idle time, which should then finish soon.
+# Succeeds once the run waits only for the steps in idle time, which should then finish soon.
 has_idle_time_ended() { [ -e "$work/idle-time-ended" ]; }
 
 # Ends the run if the setup, the check or the build has failed, because the tests depend on those steps.

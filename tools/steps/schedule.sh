@@ -22,9 +22,11 @@ run_schedule() {
   alone swift-library
 
   # A plain tools/test must also finish on a machine that is never idle.
-  if [ -n "$level" ]; then start_in_idle_time simulator; else alone simulator; fi
+  local in_idle_time=start_in_idle_time
+  [ -n "$level" ] || in_idle_time=alone
+  $in_idle_time simulator
   # The short forms of these steps do not depend on time. Their full forms watch real nodes or make a release build.
-  if [ "$full" = no ]; then tolerant='alarms cost'; else demanding='alarms cost'; fi
+  if [ "$full" = no ]; then tolerant=alarms; else demanding='alarms cost'; fi
   # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser
   # and the emulator.
   side_by_side "failpoints power-cuts processes console hosts $tolerant" \
@@ -34,9 +36,12 @@ run_schedule() {
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
   done
   if has_namespaces; then side_by_side "$others" upgrade; else alone "$others upgrade"; fi
+  # The libraries' tests need the CPUs promptly, but leave them idle for most of the time.
+  [ "$full" = yes ] || $in_idle_time cost
+  alone conformance py-library node
   wait_for_idle_time
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover conformance py-library node languages neighbours "$demanding"
+  alone "$first" load failover languages neighbours "$demanding"
 }
