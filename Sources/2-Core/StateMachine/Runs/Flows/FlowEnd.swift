@@ -17,9 +17,12 @@ struct FlowEnd: Sendable, Hashable {
   /// The part that made the flow fail. It is recorded from machine version 10 on.
   var failedPart: FailedPart?
   var site = RunSite()
+  /// Whether this is a whole run on many hosts, of which all but one have completed.
+  var lacksOneHost = false
 
   func write(to record: inout RecordWriter) {
-    record.byte(kind.rawValue | (failedPart == nil ? 0 : 0x80) | (site == RunSite() ? 0 : 0x40))
+    let marks: UInt8 = (failedPart == nil ? 0 : 0x80) | (site == RunSite() ? 0 : 0x40)
+    record.byte(kind.rawValue | marks | (lacksOneHost ? 0x20 : 0))
     record.time(began)
     for number in [members, failures, bytes] { record.number(number) }
     record.texts(failed)
@@ -30,8 +33,8 @@ struct FlowEnd: Sendable, Hashable {
 
   init(from record: inout RecordReader) {
     let mask = record.byte()
-    if let known = Flow.Kind(rawValue: mask & 0x3F) { kind = known } else { record.fail() }
-    began = record.time()
+    if let known = Flow.Kind(rawValue: mask & 0x1F) { kind = known } else { record.fail() }
+    (began, lacksOneHost) = (record.time(), mask & 0x20 != 0)
     (members, failures, bytes) = (record.count(), record.count(), record.count())
     (failed, away) = (record.texts(), record.texts())
     if mask & 0x80 != 0 { failedPart = try? FailedPart(decoding: record.blob()) }
@@ -44,6 +47,8 @@ struct FlowEnd: Sendable, Hashable {
     (failures, site) = (all.count, flow.progress.site)
     failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
+    lacksOneHost =
+      kind == .hosts && flow.source.isWholeRun && flow.members.count { !$0.isDone } == 1
     let size = flow.members.size
     bytes = size.bytes + 48 * size.members + flow.progress.partBytes
   }

@@ -202,6 +202,12 @@ struct ExecutionFilter: Sendable {
     let field = term.executionField
     let byState = execution.state.map { ExecutionFilter.value(field, in: $0) } ?? .unknown
     guard case .unknown = byState else { return byState }
+    // A fleet run counts as the work of a host only if its requeue would touch no other host.
+    if onlyRequeueable, field == .host, term.isEquality, execution.state == .failed,
+      let end = execution.ended?.flow?.value, end.lacksOneHost, end.failed + end.away == [term.text]
+    {
+      return .text(term.text)
+    }
     let value: Filter.Value? =
       switch field {
       case .state: nil

@@ -206,9 +206,10 @@ extension StateMachine {
       let terms = filter.alternatives(.host).first(where: { $0.allSatisfy { !$0.text.isEmpty } })
     else { return }
     let hashes = Set(terms.map { ExecutionIndex.hash(host: $0.text) }).sorted()
-    choices.append(
-      SearchPlan.Choice(
-        indexes: hashes.map { .label($0) }, since: since, size: StateMachine.usualHostSize))
+    var indexes: [SearchSource.Index] = hashes.map { .label($0) }
+    // A requeue also selects failed fleet runs, which are not indexed by host.
+    if filter.onlyRequeueable, filter.states.contains(.failed) { indexes.append(.state(.failed)) }
+    choices.append(SearchPlan.Choice(indexes: indexes, since: since, size: Self.usualHostSize))
   }
 
   /// Adds live candidates to the plan. Takes one more than `maximum`, or a whole batch if the rest

@@ -180,6 +180,10 @@ struct ExecutionRequeue: ClusterCommand {
       return try await FlowFollower(cluster: cluster, id: id)
         .wait(mayBeFlow: made.state == .blocked || made.children > 0)
     }
+    if !targets.flags.host.isEmpty {
+      Terminal.printError(
+        "note: --host skips flows that could run on other hosts; requeue those by ID")
+    }
     try await options.perform(on: cluster, await omittingCompleted(selection, on: cluster)) {
       "requeue \($0)"
     } start: { selection, validateOnly in
