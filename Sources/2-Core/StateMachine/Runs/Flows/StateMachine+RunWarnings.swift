@@ -51,26 +51,15 @@ extension Target {
     // A run on all hosts may have any number of them.
     let hosts = mode == .count ? Int(count) : FlowCheck.maxWidth
     let waves = wave(ofHost: hosts - 1, among: hosts)
-    var fields: [(path: String, warning: String)] = []
-    let remedy = "set target.wave to a smaller number of hosts, such as 1"
+    var fields: [(path: String, why: String)] = []
     // The failure of a canary stops the run whatever `stop_after` says.
     if stopAfter > 0, waves <= (canary > 0 ? 2 : 1) {
-      let why =
-        canary > 0 ? "all hosts other than the canary's start at once" : "all hosts start at once"
-      fields.append(
-        (
-          "target.stop_after",
-          "target.stop_after has no effect, because it stops later waves and \(why): \(remedy)"
-        ))
+      let which = canary > 0 ? "all hosts other than the canary's" : "all hosts"
+      fields.append(("target.stop_after", "it stops later waves and \(which) start at once"))
     }
-    if pause > .zero, waves == 1 {
-      fields.append(
-        (
-          "target.wave_pause",
-          "target.wave_pause has no effect, because all hosts start at once: \(remedy)"
-        ))
-    }
-    return fields
+    if pause > .zero, waves == 1 { fields.append(("target.wave_pause", "all hosts start at once")) }
+    let remedy = "set target.wave to a smaller number of hosts, such as 1"
+    return fields.map { ($0.path, "\($0.path) has no effect, because \($0.why): \(remedy)") }
   }
 
   /// This is not an error, because one SSH address may lead to a different machine from each worker.
