@@ -194,6 +194,54 @@ import Units
     #expect(node.flowNodes(id).first { $0.step == "c" }?.outputs == pairs("vm=7"))
   }
 
+  @Test(
+    arguments: [
+      ("", "", "3", #"{"n":3}"#), ("", "", "x", #"{"n":"x"}"#), (#"{"n":2}"#, "", "3", #"{"n":2}"#),
+      ("", #"{"n":1}"#, "3", #"{"n":1}"#),
+      (
+        #"{"event":"e","id":"x","offset":1,"time":"","source":"","payload":null}"#, "", "3",
+        #""payload":{"n":3}}"#
+      ),
+    ] as [(String, String, String, String)])
+  mutating func anOutputReplacesOnlyTheDefaultOfAStepsJob(
+    run: String, own: String, output: String, expected: String
+  ) throws {
+    let schema = #"{"properties":{"n":{"type":"integer","x-variable":true,"default":1}}}"#
+    node.stepJob("other", ["b"]) { $0.payloadSchema = Bytes(schema.utf8) }
+    node.stepJob("f", ["a", "other:a job"]) { $0.steps[1].payload = Bytes(own.utf8) }
+    _ = node.enqueue("f") { $0.payload = Bytes(run.utf8) }
+    try step(writing: "n=\(output) undeclared=1")
+    let parts = try node.startParts()
+    let lease = try node.flowLease(try #require(parts.first).grant)
+    #expect(String(decoding: lease.payload, as: UTF8.self).hasSuffix(expected))
+  }
+
+  @Test(arguments: [("undo failure", "zone=z"), ("undo:a,b failure", "vm=1 zone=z")])
+  mutating func aRollbackGetsNoOutputOfAnUnrelatedBranch(undo: String, expected: String) throws {
+    node.stepJob("f", ["first", "a:first", "b:first", undo]) { $0.steps[3].undoes = ["b"] }
+    _ = node.enqueue("f")
+    try step(writing: "zone=z")
+    let parts = try node.startParts()
+    try #require(parts.map(\.name) == ["a", "b"])
+    let report = AttemptReport(outputs: pairs("vm=1"))
+    node.complete(parts[0].grant, result: "1") { $0.report = report }
+    node.fail(parts[1].grant)
+    #expect(try step() == expected)
+  }
+
+  @Test(
+    arguments: [
+      ("results.a.n > 0", #"{"n":"5"}"#, true), ("results.a.n > 0", "{}", true),
+      ("results.a.ok = true", "", true), ("results.a.n > 0", #"{"n":0}"#, false),
+      ("results.a.n > 0", #"{"n":-1}"#, false), ("results.a.n:* AND results.a.n > 0", "", false),
+    ] as [(String, String, Bool)])
+  mutating func anUnusableResultFailsTheRun(condition: String, result: String, fails: Bool) throws {
+    node.stepJob("f", ["a", "b:a"]) { $0.steps[1].condition = condition }
+    let id = node.enqueue("f")
+    #expect(try node.runToEnd(result: result) == "a")
+    #expect(node.flowTop(id).state == (fails ? .failed : .completed))
+  }
+
   @Test mutating func anOutputOverridesNothing() throws {
     node.stepJob("f", ["a", "b:a"]) {
       ($0.payloadSchema, $0.environment) = (Self.schema, [Label("mode", "job")])

@@ -37,9 +37,9 @@ extension Rendering {
       the operator role for the job, or change the flow
       """
     case FlowReason.outputMissing:
-      "its condition compares an output that was not written or is not a number, or the result of a "
-        + "step with parts; correct the name or the value, or test an optional output with "
-        + "'outputs.STEP.NAME:*'"
+      "its condition compares an output or a result that was not written or is not a number, or the "
+        + "result of a step with parts; correct the name or the value, or test an optional one with "
+        + "'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
     case FlowReason.notAList: "the value that it fans out over is not a JSON list"
     case FlowReason.listTooLong:
       """

@@ -46,6 +46,7 @@ extension StateMachine {
     (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
     (options.plan, options.run) = (member.inner, source.options.run)
     new.options.flow = options
+    if source.isWholeRun { addOutputs(toParametersOf: &new) }
     if source.isWholeRun, member.kind != .children, resolveFlow(of: new).kind == .children,
       options.siteOwner != .none || options.isCommandStep && !options.staysOnHost
     {

@@ -16,25 +16,19 @@ extension StateMachine {
     if member.state == .completed, !member.outputs.isEmpty {
       store(StepOutputs(flow: id, index: index, values: []), &output)
     }
-    guard !flow.conditions.isEmpty else { return }
-    let matches = flow.steps.compactMap {
-      flow.conditions[$0.name]?.match(result, ofStep: member.name)
-    }
+    let matches = flow.steps.flatMap { flow.conditions[$0.name]?.matches(result, of: member) ?? [] }
     if !matches.isEmpty { flows.update(member: index, of: id, &output) { $0.matches = matches } }
   }
 
-  /// Skips a step that is ready to run if a condition rules it out, and returns whether it did.
-  mutating func bypass(step index: Int, of id: RecordID, _ output: inout ApplyOutput) -> Bool {
-    guard let reason = bypassReason(ofStep: index, of: id) else { return false }
-    flows.update(member: index, of: id, &output) { ($0.status, $0.reason) = (.skipped, reason) }
-    flows.wake(id, at: time, &output)
-    return true
-  }
-
-  private func bypassReason(ofStep index: Int, of id: RecordID) -> String? {
+  /// Returns why a step that is ready to run is unnecessary, or nil if it must run.
+  func bypassReason(ofStep index: Int, of id: RecordID) -> String? {
     guard flows[id]?.source.kind == .steps, let members = flows[id]?.members else { return nil }
     let step = members[index]
-    if step.rule.isCleanup, hasNothingToUndo(step.name, among: members, of: id) {
+    // Such a step would undo other work, such as the previous migration or the lock of another run.
+    let undone = undoneSteps(of: step, in: id).map { members[$0] }
+    if !undone.isEmpty, flows[id]?.source.isWholeRun == true,
+      !undone.contains(where: { $0.hasStarted || $0.isKept || $0.hasCompletedWork })
+    {
       return FlowReason.nothingToUndo
     }
     // A cleanup step with nothing to undo does not end a branch.
@@ -64,21 +58,10 @@ extension StateMachine {
       isBackfill: source.cause.backfill != .none, members: flows[id]?.members ?? [])
   }
 
-  /// Returns whether a cleanup step lists only steps that never started. It would then undo other work,
-  /// such as the previous migration or the lock of another run.
-  private func hasNothingToUndo(_ name: String, among members: [FlowMember], of id: RecordID)
-    -> Bool
-  {
-    let undone = undoneSteps(of: name, in: id)
-    guard flows[id]?.source.isWholeRun == true, !undone.isEmpty else { return false }
-    return !members.contains {
-      undone.contains($0.name) && ($0.hasStarted || $0.isKept || $0.hasCompletedWork)
-    }
-  }
-
-  private func undoneSteps(of name: String, in id: RecordID) -> [String] {
-    guard let version = parentExecution(of: id)?.version else { return [] }
-    return jobs[version: version].definition.steps.first { $0.name == name }?.undoes ?? []
+  private func undoneSteps(of step: FlowMember, in id: RecordID) -> [Int] {
+    guard step.rule.isCleanup, let version = parentExecution(of: id)?.version else { return [] }
+    let names = jobs[version: version].definition.steps.first { $0.name == step.name }?.undoes ?? []
+    return memberIndexes(in: id) { names.contains($0.name) }
   }
 
   // MARK: Outputs
@@ -126,35 +109,62 @@ extension StateMachine {
     flows.update(top, &output) { $0.size.bytes += outputs.values.textBytes - before }
   }
 
+  /// Returns the outputs that reach a part, in order of precedence. `isSafe` is false for a name such as
+  /// PGHOST, with which another job could redirect the part's secrets. No list covers all such names, but
+  /// POSIX leaves those in lower case to applications.
+  private func inputs(of part: FlowOptions, job: String) -> [(output: Label, isSafe: Bool)] {
+    guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
+    else { return [] }
+    let (members, outer) = (flow.members, inputs(of: flow.source.options, job: job))
+    guard flow.source.kind == .steps else { return outer }
+    var earlier = members.ancestors(of: index).reversed().filter { !members[$0].outputs.isEmpty }
+    // Two steps may write the same name, and a cleanup step must remove what its own step created. If
+    // that step failed before it wrote the name, the value of a parallel branch must not take its place.
+    let undone = undoneSteps(of: members[index], in: part.parent)
+    if !undone.isEmpty, !members[index].rule.namesNeeds,
+      !undone.contains(where: { members[$0].hasCompleted })
+    {
+      let branch = Set(undone + undone.flatMap(members.ancestors))
+      earlier.removeAll { !branch.contains($0) && !members[$0].rule.isCleanup }
+    }
+    return (earlier.filter(undone.contains) + earlier).map { members[$0] }.flatMap { writer in
+      writer.outputs.map { ($0, writer.job == job || $0.key == $0.key.lowercased()) }
+    } + outer
+  }
+
+  /// Gives outputs to the parameters of a step's job that would otherwise get their defaults. As part of
+  /// the payload, the values are validated, and keys and approvers see them.
+  func addOutputs(toParametersOf new: inout NewExecution) {
+    guard let part = new.options.flow, !part.isCommandStep, !part.step.isEmpty,
+      let own = new.version.flatMap({ parameters(ofVersion: $0) })
+    else { return }
+    let outputs = inputs(of: part, job: jobs[job: new.job].name).filter(\.isSafe).map(\.output)
+    let values = own.all.compactMap { parameter in
+      outputs.first { $0.key == parameter.name }.map {
+        JSON.Member($0.key, (try? parameter.value(of: $0.value)) ?? .string($0.value))
+      }
+    }
+    guard !values.isEmpty, var root = JobParameters.members(of: new.payload) else { return }
+    if !JobParameters.isEvent(root) {
+      root = root.addingMissing(values)
+    } else if let inner = root.value(named: "payload"), own.values(in: new.payload) != nil {
+      root.set("payload", to: .object((inner.objectMembers ?? []).addingMissing(values)))
+    }
+    new.payload = Bytes(JSON.object(root).encoded.utf8)
+  }
+
   /// Adds the outputs of all the steps that a part depends on to its environment, which workers of every
   /// release pass on. Grants are not replicated, so this may depend on `VariableName`.
   func addOutputs(for slot: Int32, to grant: inout Grant) {
-    guard version.follows(.wholeRuns), var options = executions[slot].options.flow else { return }
+    guard version.follows(.wholeRuns), let options = executions[slot].options.flow else { return }
     grant.collectsOutputs = flows[options.parent]?.source.kind == .steps
-    var writers: [FlowMember] = []
-    while let index = options.memberIndex, let flow = flows[options.parent],
-      flow.source.kind != .children
-    {
-      if flow.source.kind == .steps {
-        let earlier = flow.members.ancestors(of: index).filter { !flow.members[$0].outputs.isEmpty }
-        let latest = earlier.reversed().map { flow.members[$0] }
-        // Two steps may write the same name, and a cleanup step must remove what its own step created.
-        let undone = undoneSteps(of: flow.members[index].name, in: options.parent)
-        writers += latest.filter { undone.contains($0.name) } + latest
-      }
-      options = flow.source.options
-    }
-    guard !writers.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
+    let outputs = inputs(of: options, job: grant.jobName)
+    guard !outputs.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
     let parameters = parameters(ofVersion: executions[slot].version)?.names ?? []
     var taken = Set(job.variableNames + parameters)
-    for writer in writers {
-      for one in writer.outputs where VariableName.problem(of: one.key, kind: "output") == nil {
-        // No list covers every variable such as PGHOST, with which one job could redirect the secrets of
-        // another. POSIX leaves the names in lower case to applications.
-        let isSafe = writer.job == grant.jobName || one.key == one.key.lowercased()
-        let name = isSafe ? one.key : "CARILLON_INPUT_" + one.key
-        if taken.insert(name).inserted { job.environment.append(Label(name, one.value)) }
-      }
+    for (one, isSafe) in outputs where VariableName.problem(of: one.key, kind: "output") == nil {
+      let name = isSafe ? one.key : "CARILLON_INPUT_" + one.key
+      if taken.insert(name).inserted { job.environment.append(Label(name, one.value)) }
     }
     grant.resource = job.encoded()
   }

@@ -83,12 +83,16 @@ extension StateMachine {
       guard ready.count < limit else { break }
       switch verdict(on: index, flows[id]?.members ?? [], source, usesAncestors, remaining, outcome)
       {
-      case .wait: break
-      case .run: if !bypass(step: index, of: id, &output) { ready.append(index) }
-      case .skip:
-        flows.update(member: index, of: id, &output) { $0.status = .skipped }
-        flows.wake(id, at: time, &output)
+      case .wait: continue
+      case .skip: flows.update(member: index, of: id, &output) { $0.status = .skipped }
+      case .run:
+        guard let reason = bypassReason(ofStep: index, of: id) else {
+          ready.append(index)
+          continue
+        }
+        flows.update(member: index, of: id, &output) { ($0.status, $0.reason) = (.skipped, reason) }
       }
+      flows.wake(id, at: time, &output)
     }
     return ready
   }
@@ -142,7 +146,7 @@ extension StateMachine {
   ) -> Bool {
     let started = before.filter { $0.hasStarted || $0.isKept }
     if case .result(let name, _) = FlowStep(forEach: step.rule.forEach).listSource {
-      // If a condition has skipped that step, `bypass` skips this one without blocking later steps.
+      // If a condition has skipped that step, this one is bypassed without blocking later steps.
       return !(started + before.filter(\.isBypassed)).contains { $0.name == name }
     }
     return outcome == .cancelled && started.isEmpty

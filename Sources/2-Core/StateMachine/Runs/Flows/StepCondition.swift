@@ -39,10 +39,20 @@ struct StepCondition: Sendable, Hashable {
 
   subscript(field: Field) -> [PayloadTerm] { terms[field] ?? [] }
 
-  /// Returns nil if the condition does not test the result of this step.
-  func match(_ result: Bytes, ofStep name: String) -> Match? {
-    let own = self[.results].filter { $0.key(at: 0) == name }
-    return own.isEmpty ? nil : Match(condition: id, terms: Self.scan(result, for: own, from: 1))
+  /// Evaluates the terms about a step's result. A match under `~id` has those that it cannot answer.
+  func matches(_ result: Bytes, of step: FlowMember) -> [Match] {
+    var own = self[.results].filter { $0.key(at: 0) == step.name }
+    if own.isEmpty { return [] }
+    let match = Match(condition: id, terms: Self.scan(result, for: own, from: 1))
+    if step.state != .completed { return [match] }
+    own = own.filter { result.isEmpty ? $0.value != nil : $0.needsNumber }
+    // Every number satisfies one of these operators, and no other value does.
+    var unusable = own.reduce(0) { $0 | $1.bit }
+    for op in [Filter.Operator.less, .greaterOrEqual] {
+      for index in own.indices { own[index].op = op }
+      unusable &= ~Self.scan(result, for: own, from: 1)
+    }
+    return unusable == 0 ? [match] : [match, Match(condition: ~id, terms: unusable)]
   }
 
   func reads(step name: String) -> Bool {
@@ -72,7 +82,7 @@ struct StepCondition: Sendable, Hashable {
       bits |= Self.scan(json, for: [term], from: 1)
     }
     for match in members.flatMap(\.matches) where match.condition == id { bits |= match.terms }
-    var missing: UInt64 = 0
+    var missing = members.flatMap(\.matches).reduce(0) { $1.condition == ~id ? $0 | $1.terms : $0 }
     // A step that runs a flow, or runs on many hosts, has no result of its own.
     let nested = members.filter { $0.inner.contains { $0.kind != .children } }.map(\.name)
     for term in self[.results] where nested.contains(term.key(at: 0)) { missing |= term.bit }
@@ -80,7 +90,7 @@ struct StepCondition: Sendable, Hashable {
       let (step, name) = (term.key(at: 0), term.key(at: 1))
       guard let source = members.first(where: { $0.name == step }) else { continue }
       let json = source.outputs.first { $0.key == name }.map { term.operand($0.value) }
-      if let json, term.canCompare(json) {
+      if let json, !term.needsNumber || "-0123456789".utf8.contains(json.first ?? 0) {
         bits |= Self.scan(json, for: [term], from: 2)
       } else if source.isDone, !source.hasFailed, term.value != nil {
         missing |= term.bit
@@ -142,10 +152,9 @@ extension PayloadTerm {
     return op == .has || tokens.scalar() == nil || !tokens.consumeEnd() ? quoted : json
   }
 
-  /// Returns false if the term asks whether a value that is not a number is above or below a number.
-  fileprivate func canCompare(_ json: Bytes) -> Bool {
-    guard case .number = value, ![.equal, .notEqual, .has].contains(op) else { return true }
-    return "-0123456789".utf8.contains(json.first ?? 0)
+  /// Whether the term asks if a value is above or below a number.
+  fileprivate var needsNumber: Bool {
+    if case .number = value { ![.equal, .notEqual, .has].contains(op) } else { false }
   }
 
   /// Returns the key at an index of the path, or an empty string if there is no ASCII key.
