@@ -30,6 +30,11 @@ struct TimerTests {
     #expect(try Import(timer: "OnCalendar=daily").all.first?.timeouts?.killGrace == .seconds(90))
   }
 
+  @Test func weeklyIntervalCatchesUpAfterAnOutageOfSeveralDays() throws {
+    let schedule = try Import(timer: "OnUnitActiveSec=1w").jobs.first?.schedules.first
+    #expect(schedule?.catchUpWindow == .hours(24 * 366))
+  }
+
   @Test func monotonicTimers() throws {
     let job = try #require(try Import(timer: "OnBootSec=15min\nOnUnitActiveSec=1d").all.first)
     #expect(job.atBoot && job.schedule == "@every 24h" && job.command.contains("sleep 900"))

@@ -129,6 +129,7 @@ private struct TimerReader {
       throw Unimportable(error.message)
     }
     schedule.catchUp = .latest
+    if seconds > 86_400 { schedule.catchUpWindow = ImportedJob.catchUpWindow }
     schedules.append(schedule)
     notes.append(
       """
