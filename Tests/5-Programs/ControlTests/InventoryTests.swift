@@ -53,7 +53,8 @@ import YAML
   ])
   func hostVariablesOverrideTheDefaultBecomeUser(variables: String, expected: [String]) throws {
     let text = #"{"_meta":{"hostvars":{"h":{\#(variables)}}}}"#
-    #expect(lines(try AnsibleInventory(Bytes(text.utf8), file: "f", become: "ops")) == expected)
+    let inventory = try AnsibleInventory(Bytes(text.utf8), file: "f") { _ in "ops" }
+    #expect(lines(inventory) == expected)
   }
 
   @Test func unusableNamesDoNotStopTheImport() throws {

@@ -55,8 +55,20 @@ class AbsentHosts(NodeCase):
         self.page("/hosts/-/add?edit=far", _key="edit", labels="rack=b5\ngroup.old=true", **form)
         host("import", str(inventory), "--with", "port=2", "--no-wait")
         found = self.api.ok("GET", "/hosts/far")
-        self.assertEqual(found["labels"], {"group.web": "true", "rack": "b5"})
+        self.assertEqual(found["labels"], {"group.web": "true", "import.port": "2", "rack": "b5"})
         self.assertEqual(found["connection"]["options"], {"host": HOST, "port": "1"})
+        # The flags of earlier imports remain, but the values that have left the inventory do not.
+        for own, flags, expected in [
+            ({"ansible_user": "a"}, ["--with", "become=b"], {"user": "a", "become": "b"}),
+            ({"ansible_become": False}, [], {}),
+            ({}, [], {"become": "b"}),
+            ({}, ["--with", "become="], {}),
+        ]:
+            hosts = {"far": {"ansible_host": HOST} | own}
+            inventory.write_text(json.dumps({"_meta": {"hostvars": hosts}}))
+            host("import", str(inventory), *flags, "--no-wait")
+            options = self.api.ok("GET", "/hosts/far")["connection"]["options"]
+            self.assertEqual(options, {"host": HOST, "port": "2"} | expected)
 
         exported = host("export")
         file.write_text(exported)

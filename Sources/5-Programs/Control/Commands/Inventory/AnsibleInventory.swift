@@ -14,13 +14,11 @@ struct AnsibleInventory {
   private(set) var hosts: [(name: String, labels: [Label], options: [Label])] = []
   /// The affected hosts of each warning.
   private var notes: [String: [String]] = [:]
-  /// Stands for `become` and `become_user` in ansible.cfg, each of which a host can override.
-  private let defaultBecome: String?
 
   var warnings: [String] { notes.map { "\(JobFolder.list($0.value)): \($0.key)" }.sorted() }
 
-  init(_ text: Bytes, file: String, become: String? = nil) throws(Problem) {
-    defaultBecome = become
+  /// - Parameter become: returns a host's default, like `become` and `become_user` in ansible.cfg.
+  init(_ text: Bytes, file: String, become: (String) -> String? = { _ in nil }) throws(Problem) {
     let hint = "pass the standard output of 'ansible-inventory --list', without --yaml or --export"
     let tree: JSON
     do { tree = try JSON(parsing: JSONComments.strict(text)) } catch {
@@ -51,8 +49,8 @@ struct AnsibleInventory {
       }
       let keys = found.subtracting(["all", "ungrouped"]).sorted().map { Self.groupPrefix + $0 }
       do {
-        hosts.append(
-          (name, keys.map { Label($0, "true") }, try options(of: name, variables[name] ?? .null)))
+        let own = try options(of: name, variables[name] ?? .null, defaultBecome: become(name))
+        hosts.append((name, keys.map { Label($0, "true") }, own))
       } catch {
         notes["skipped, because \(error.reason)", default: []].append(name)
       }
@@ -67,7 +65,9 @@ struct AnsibleInventory {
     }
   }
 
-  private mutating func options(of host: String, _ variables: JSON) throws(Unusable) -> [Label] {
+  private mutating func options(of host: String, _ variables: JSON, defaultBecome: String?)
+    throws(Unusable) -> [Label]
+  {
     /// Reads the first of these variables that is set. They are in Ansible's order of precedence.
     func value(_ names: String...) throws(Unusable) -> String? {
       for name in names.map({ "ansible_" + $0 }) {

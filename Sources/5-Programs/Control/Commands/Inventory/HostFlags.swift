@@ -26,7 +26,7 @@ struct HostFlags: ParsableArguments {
     return host
   }
 
-  private static func pairs(_ texts: [String], _ flag: String) throws(Problem) -> [Label] {
+  static func pairs(_ texts: [String], _ flag: String) throws(Problem) -> [Label] {
     try texts.map { text throws(Problem) in
       let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       if parts.count == 2, !parts[0].isEmpty { return Label(String(parts[0]), String(parts[1])) }

@@ -110,12 +110,17 @@ struct HostImport: ClusterCommand {
   @OptionGroup var applier: HostApplier
 
   func run(on cluster: Cluster) async throws {
-    let given = try flags.applied(to: AddHostRequest()).connection?.options
-    let become = given?.first { $0.key == "become" }?.value
-    let inventory = try AnsibleInventory(HostFile.text(file), file: file, become: become)
+    let stored = try await HostApplier.stored(on: cluster)
+    // Labels remember these flags, to distinguish them from values that have left the inventory.
+    let given = try HostFlags.pairs(flags.with, "--with")
+      .filter { AnsibleInventory.options.contains($0.key) }
+      .map { Label("import.\($0.key)", $0.value) }
+    func flag(_ key: String, of name: String) -> String? {
+      (stored[name]?.labels ?? []).setting(given).first { $0.key == "import.\(key)" }?.value
+    }
+    let inventory = try AnsibleInventory(HostFile.text(file), file: file) { flag("become", of: $0) }
     Terminal.warn(inventory.warnings)
     if inventory.hosts.isEmpty { throw Problem("the inventory has no usable host", status: .data) }
-    let stored = try await HostApplier.stored(on: cluster)
     let listed = try await HostList.read("", on: cluster).items.filter { $0.connection == nil }
     let taken = Set(listed.map(\.name)).intersection(inventory.hosts.map(\.name))
     if !taken.isEmpty {
@@ -125,11 +130,12 @@ struct HostImport: ClusterCommand {
       name, labels, options in
       // A host keeps what an inventory cannot express, such as its host key.
       var host = stored[name] ?? AddHostRequest(host: name)
-      host.labels = host.labels.filter { !$0.key.hasPrefix(AnsibleInventory.groupPrefix) } + labels
-      host.connection?.options.removeAll { AnsibleInventory.options.contains($0.key) }
+      host.labels.removeAll { $0.key.hasPrefix(AnsibleInventory.groupPrefix) }
+      host.labels = host.labels.setting(labels + given)
       host = try flags.applied(to: host)
-      let defaults = host.connection?.options ?? []
-      host.connection?.options = defaults.setting(options)
+      let defaults = AnsibleInventory.options.map { Label($0, flag($0, of: name) ?? "") }
+      let merged = (host.connection?.options ?? []).setting(defaults + options)
+      host.connection?.options = merged
       return host
     }
     try await applier.apply(hosts, over: stored, on: cluster)
