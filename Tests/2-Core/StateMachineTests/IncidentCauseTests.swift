@@ -82,6 +82,66 @@ import Units
       inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
   }
 
+  @Test(arguments: [(1, "outage/cluster"), (2, "disk/n1")])
+  func onlyFullDisksOnAMajorityExplainMissedRuns(full: Int, incident: String) {
+    var inbox = Inbox()
+    inbox.node = .notifying(schedule: "0 0 * * *")
+    _ = inbox.change { machine, output in
+      machine.members = (UInt64(1)...3).map {
+        MemberRecord(node: NodeID($0), name: "n\($0)", address: "", incarnation: Incarnation(1))
+      }
+      for number in 1...full {
+        machine.raise(ClusterFinding(check: "disk", subject: "n\(number)", isSevere: true), &output)
+      }
+    }
+    #expect(inbox.examine(after: .hours(25)) == [.didNotStart])
+    #expect(inbox.last?.incident?.id == incident)
+  }
+
+  /// A delay of 50 seconds is within the schedule's lateness, so no catch-up policy applies to it.
+  @Test(arguments: [Schedule.CatchUp.latest, .each], [(45, 40), (45, 50), (45, 200), (300, 200)])
+  func runThatAnOutageDelaysBeyondItsStartLimitIsAnnounced(
+    catchUp: Schedule.CatchUp, seconds: (limit: Int, delay: Int)
+  ) throws {
+    var inbox = Inbox { $0.startWithin = .seconds(Int64(seconds.limit)) }
+    var schedule = Schedule(name: "default", job: "a", timing: .cron("0 0 * * *"))
+    schedule.catchUp = catchUp
+    inbox.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    let (stored, due) = (inbox.node.machine.allSchedules[0], inbox.node.clock + .seconds(1))
+    let next = NextDue(
+      schedule: stored.id, number: stored.number, decided: stored.decided, next: due)
+    inbox.node.propose(.setNextDue, NextDueCommand(zones: .zero, items: [next]).encoded())
+    var fire = FireCommand(
+      schedule: stored.id, number: stored.number, zones: .zero, due: due, through: due, count: 1,
+      next: due + .hours(24))
+    if catchUp == .each { fire.madeUp = [due] }
+    inbox.node.propose(.fire, fire.encoded(), after: .seconds(Int64(seconds.delay)))
+    let (grants, isLate) = (inbox.node.startAll(), seconds.delay > seconds.limit)
+    #expect(inbox.wait() == (isLate ? [.didNotStart] : []))
+    #expect(inbox.last?.incident?.id == (isLate ? "outage/cluster" : nil))
+    try inbox.node.continueReloaded()
+    inbox.node.complete(try #require(grants.first))
+    #expect(inbox.wait() == (isLate ? [.recovered] : []))
+  }
+
+  @Test func runThatIsLostInAnAcknowledgedOutageIsAnnouncedAtOnce() {
+    var inbox = Inbox()
+    let session = inbox.node.worker(on: "db1", ["host": "db1"]) { $0.name = "db1" }
+    inbox.node.edit("a", "timeouts") { $0.timeouts = Timeouts(withoutContact: .minutes(10)) }
+    inbox.node.edit("a", "retry") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
+    _ = inbox.node.enqueue("a")
+    #expect(inbox.node.dispatch([session]).count == 1)
+    var loss = SessionLostCommand(session: session, term: inbox.node.term, overdue: .seconds(1))
+    inbox.node.propose(.sessionLost, loss.encoded())
+    #expect(inbox.wait(.minutes(20)) == [.workerLost])
+    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "hosts/db1"))
+    loss.overdue = .minutes(20)
+    inbox.node.propose(.sessionLost, loss.encoded())
+    inbox.node.tick(after: .minutes(1))
+    #expect(inbox.wait() == [.failed])
+    #expect(inbox.last?.incident?.id == "hosts/db1")
+  }
+
   @Test func newValueOfAURLSecretIsANewDestination() {
     func secret(_ byte: UInt8) -> Secret {
       let value = SealedValue(key: KeyID(1), box: Bytes(repeating: byte, count: 40))

@@ -311,6 +311,8 @@ public struct VersionRule: Sendable {
   public static let deletedChannels = VersionRule(since: .v11)
   /// The time for which a window or a stop held a run back does not make its schedule overdue.
   public static let heldRunsAreNotOverdue = VersionRule(since: .v11)
+  /// A scheduled run that is created after its job's `notify.start_within` causes an alert.
+  public static let lateRunsAreReported = VersionRule(since: .v11)
   /// Audit events record values, and each changed job has an event of its own.
   public static let auditValues = VersionRule(since: .v11)
   /// An operator can confirm the clocks, and thereby set the cluster's time back.

@@ -68,8 +68,9 @@ extension StateMachine {
     } else if isMissed {
       catchUp(times, of: command, index, &output)
     } else {
-      let cause = causeOfDelay(at: index)
-      if decide(index, times, &output) { noteScheduledRun(of: index, delayedBy: cause, &output) }
+      let (cause, late) = (causeOfDelay(at: index), isLate(command.due, index))
+      guard decide(index, times, &output) else { return }
+      noteScheduledRun(of: index, late: late ? 1 : 0, delayedBy: cause, &output)
     }
   }
 
@@ -151,8 +152,9 @@ extension StateMachine {
         (times.last, times.count) = (newest, left)
         let (before, cause) = (schedules[index].lastExecution, causeOfDelay(at: index))
         if decide(index, times, &output) {
-          noteMissedRuns(left - 1, .missed, isMadeUp: true, of: index, &output)
-          noteScheduledRun(of: index, delayedBy: cause, &output)
+          let late = isLate(left > 1 ? command.due : newest, index) ? left : 0
+          if late == 0 { noteMissedRuns(left - 1, .missed, isMadeUp: true, of: index, &output) }
+          noteScheduledRun(of: index, late: late, delayedBy: cause, &output)
           let id = schedules[index].lastExecution
           recordSkip(times, .missed, madeUpBy: id == before ? .none : id, of: index, &output)
         }
@@ -166,6 +168,8 @@ extension StateMachine {
         decide(index, DueTimes(due, after: previous), takesTurns: takesTurns, &output)
         previous = due
       }
+      let late = UInt64(command.madeUp.count { isLate($0, index) })
+      if late > 0 { noteScheduledRun(of: index, late: late, delayedBy: nil, &output) }
     case .none: break
     }
     guard left > 0 else { return }

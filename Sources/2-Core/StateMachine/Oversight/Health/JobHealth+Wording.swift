@@ -229,7 +229,8 @@ extension JobHealth {
         + " cancel it with 'clusterctl execution cancel \(execution)'."
     switch detail {
     case "MISSED":
-      return ("\(runs) missed because the cluster was unavailable", runNow)
+      let check = "Check whether the job has caught up with 'clusterctl job get \(job)'."
+      return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",

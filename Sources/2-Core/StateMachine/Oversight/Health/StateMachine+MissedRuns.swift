@@ -14,9 +14,7 @@ extension StateMachine {
   ) {
     if mutations.contains(.ignoresSkips), cause == .overlap { return }
     guard version.follows(.jobHealth), count > 0, let job = jobs.slot(of: schedules[position].job)
-    else {
-      return
-    }
+    else { return }
     let other = occupant(of: position).flatMap { parentExecution(of: $0.id) }
     let queue = other?.queue ?? jobs[version: jobs[job: job].current].queue
     // A hung run blocks the schedule whether or not its queue is open.
@@ -84,10 +82,23 @@ extension StateMachine {
     }
   }
 
-  /// Records a scheduled run that was not skipped.
+  /// Returns whether a run that is created now has already exceeded the start limit that its job sets.
+  /// Such a run may start at once, so the check of waiting runs would never see it.
+  func isLate(_ due: Instant, _ index: Int) -> Bool {
+    guard version.follows(.lateRunsAreReported), due > schedules[index].madeUpThrough,
+      let job = jobs.slot(of: schedules[index].job),
+      let limit = ownNotifyPolicy(of: job)?.startWithin
+    else { return false }
+    let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
+    let allowed = max(schedules[index].created, lastResumption(of: job, in: queue))
+    return max(due + schedules[index].jitter, allowed) + limit < time
+  }
+
+  /// Records a scheduled run that was not skipped, and how many scheduled times were too `late`.
   mutating func noteScheduledRun(
-    of position: Int, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
+    of position: Int, late: UInt64, delayedBy cause: MissedRuns.Cause?, _ output: inout ApplyOutput
   ) {
+    if late > 0 { noteMissedRuns(late, .missed, of: position, &output) }
     if let cause { return noteMissedRuns(1, cause, of: position, &output) }
     var watch = noticeState.watches[schedules[position].job]
     guard let index = watch.misses.firstIndex(where: { $0.schedule == schedules[position].id })

@@ -184,6 +184,8 @@ extension StateMachine {
         thread.isFlapping = !mutations.contains(.announcesEveryFlap)
       }
     }
+    // The earlier messages about an outage let the recipient expect that the work would only be late.
+    if found == nil, alert.notice.reason == "ATTEMPT_LOST" { delivery.need = .urgent }
     if alert.isUrgent {
       delivery.need = .urgent
       noteFailures(["urgent \(time.microseconds)"], in: alert.incident, &output)

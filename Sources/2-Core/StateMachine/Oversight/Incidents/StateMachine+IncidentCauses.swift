@@ -63,9 +63,11 @@ extension StateMachine {
     }
   }
 
+  /// Full disks on a minority of the nodes stop nothing, because another node becomes the leader.
   private var lowDisk: IncidentID? {
-    noticeState.incidents.openFindings.values.filter { $0.check == "disk" && $0.isSevere }
-      .map { IncidentID($0.key) }.min { $0.key < $1.key }
+    let full = openFindings.filter { $0.check == "disk" && $0.isSevere }
+    let nodes = members.count { !$0.isGone && !$0.isAnnounced }
+    return 2 * full.count < nodes ? nil : full.map { IncidentID($0.key) }.min { $0.key < $1.key }
   }
 
   /// Returns the incident for scheduled runs that the cluster did not create.
