@@ -85,6 +85,10 @@ class GitSync(unittest.TestCase):
             ("rm b.yaml c.yaml d.yaml", "3 of 4 jobs"),
             ("printf '\nschedule: */5 * * * *' >> a.yaml; rm d.yaml", "a.yaml, line 3"),
             (f"ln -s {self.folder}/private.yaml", "private.yaml, line 1"),
+            (
+                f"rm d.yaml; mkdir s; git update-index --add --cacheinfo 160000,{'1' * 40},jobs/s",
+                "submodule jobs/s:",
+            ),
         ]:
             self.push(edit)
             self.shell("clusterctl run git-sync --wait", status=1)

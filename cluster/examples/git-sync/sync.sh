@@ -8,6 +8,13 @@ GIT_TERMINAL_PROMPT=0 git clone --quiet --depth 1 --config core.symlinks=false \
 commit=$(git -C checkout rev-parse HEAD)
 echo "applying commit $commit of branch $SYNC_BRANCH"
 
+# A submodule is an empty directory in this clone, so its jobs would be pruned.
+submodules=$(git -C checkout ls-files --stage -- "./$SYNC_DIRECTORY" | grep '^160000' | cut -f 2)
+if [ -n "$submodules" ]; then
+  echo "cannot sync the submodule $submodules: move it out of '$SYNC_DIRECTORY', or commit its files" >&2
+  exit 65
+fi
+
 # A worker hides its own TLS directory from jobs, so the module carries a copy of the CA certificate.
 if [ -f "$CARILLON_BUNDLE/authority.pem" ]; then
   : "${SYNC_TLS_AUTHORITY:=$CARILLON_BUNDLE/authority.pem}"
