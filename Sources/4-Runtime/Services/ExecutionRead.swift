@@ -24,19 +24,7 @@ struct ExecutionRead {
           }
           node.definition(of: execution, for: call) { job in
             execution.command = job?.command ?? ""
-            if request?.omitPayload != true, let parameters = job?.parameters,
-              let values = parameters.values(in: execution.payload)
-            {
-              let id = execution.id
-              let replaced = node.readMachine { $0.namesSetByItems(of: id) } ?? []
-              // The values of an event may be invalid, and a message cannot hold NUL.
-              execution.parameters = parameters.variables(for: values).map {
-                Label(
-                  $0.key.withoutNUL,
-                  $0.value.prefix(bytes: ParameterSchema.maxValueBytes).withoutNUL)
-              }
-              execution.parameters.removeAll { replaced.contains($0.key) }
-            }
+            if request?.omitPayload != true { add(job?.parameters, to: &execution) }
             guard wantsLogs else { return call.respond(execution.encoded(), at: answer.position) }
             addLogs(to: execution, call)
           }
@@ -45,6 +33,27 @@ struct ExecutionRead {
         call.fail(error, at: node.appliedPosition)
       }
     }
+  }
+
+  private func add(_ parameters: JobParameters?, to execution: inout Execution) {
+    guard let parameters else { return }
+    let items = context.node.readMachine { [id = execution.id] in $0.itemValues(of: id) }
+    guard let values = parameters.values(in: items?.inherited ?? execution.payload) else { return }
+    // The values of an event may be invalid, and a message cannot hold NUL.
+    execution.parameters = parameters.variables(for: values).map {
+      Label($0.key.withoutNUL, $0.value.prefix(bytes: ParameterSchema.maxValueBytes).withoutNUL)
+    }.filter { items?.own.contains($0.key) != true }
+    guard let items, execution.awaitsApproval, !execution.payload.isEmpty else { return }
+    guard var all = JobParameters.members(of: execution.payload) else { return }
+    // An approver must not see values that the items do not get. An array may be the list of items.
+    let inner = JobParameters.isEvent(all) ? all.value(named: "payload")?.objectMembers : nil
+    let shown = (inner ?? all).filter {
+      if case .array = $0.value, !parameters.defaults.contains($0) { return true }
+      return !parameters.names.contains($0.key)
+        || values.contains($0) && !items.own.contains($0.key)
+    }
+    if inner == nil { all = shown } else { all.set("payload", to: .object(shown)) }
+    execution.payload = Bytes(JSON.object(all).encoded.utf8)
   }
 
   private func addLogs(to execution: Execution, _ call: NodeCall) {

@@ -70,9 +70,10 @@ class Roles(unittest.TestCase):
         flags = "--param", "amount=1", "--param", "unit=EUR", "--approval", "admin"
         self.ctl("job", "create", "pay", "--command", "true", *flags)
         self.ctl("job", "create", "pay-all", "--step", "pay for-each=/payload/list")
-        self.ctl("run", "pay-all", "--payload", '{"list":[{"amount":"2"}]}')
+        self.ctl("run", "pay-all", "--payload", '{"unit":"USD","list":[{"amount":"2"}]}')
         eventually("the request", lambda: "unit=EUR" in self.ctl("execution", "approvals"))
-        self.assertRegex(self.ctl("execution", "approvals"), "values +unit=EUR\n +payload")
+        shown = self.ctl("execution", "approvals")
+        self.assertRegex(shown, r'values +unit=EUR\n +payload +{"list":\[{"amount":"2"}]}\n')
 
     def apply_module(self, name, **job):
         folder = self.cluster.directory / name

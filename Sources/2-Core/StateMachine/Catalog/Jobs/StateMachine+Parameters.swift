@@ -45,13 +45,16 @@ extension StateMachine {
     }
   }
 
-  /// Returns the names for which the items of a live step with `for_each` have their own values.
-  package func namesSetByItems(of execution: String) -> Set<String> {
+  /// For a live step with `for_each`, returns what its items inherit, and the names that they set.
+  package func itemValues(of execution: String) -> (inherited: [UInt8], own: Set<String>)? {
     guard let id = RecordID(text: execution), let flow = flows[id], flow.source.kind == .items,
-      !flow.source.options.isCommandStep
-    else { return [] }
-    let items = flow.members + flow.source.options.plan
-    return Set(items.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key))
+      !flow.source.options.isCommandStep, let step = parentExecution(of: id)
+    else { return nil }
+    var item = NewExecution(job: step.job)
+    item.version = step.version
+    if flow.source.isWholeRun { addParameters(ofFlow: id, to: &item) }
+    let all = flow.members + flow.source.options.plan
+    return (item.payload, Set(all.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key)))
   }
 
   /// Returns the job's payload schema if the execution's payload is an item of a list, or else nothing.
