@@ -88,8 +88,6 @@ extension StateMachine {
   ) -> String? {
     guard version.follows(.flows), let slot = jobs.slot(nameOrID: job) else { return nil }
     return jobsCaused(byStarting: jobs[version: jobs[job: slot].current].definition, with: payload)
-      .first {
-        !rights.has(role, over: target(ofJob: $0))
-      }
+      .first { !rights.has(role, over: target(ofJob: $0)) }
   }
 }

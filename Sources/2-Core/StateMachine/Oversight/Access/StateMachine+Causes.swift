@@ -6,18 +6,10 @@ import Units
 extension StateMachine {
   /// Returns the jobs that a person must be able to operate, in addition to the started job.
   /// - Parameter payload: nil if the person chooses more than a payload, or if it is not known yet.
-  func jobsCaused(by steps: [FlowStep], of flow: JobDefinition? = nil, with payload: Bytes? = nil)
-    -> [String]
-  {
-    let names = jobsOfSteps(steps)
-    guard version.follows(.rightsFollowWork), !names.isEmpty, let flow, let payload else {
-      return names
-    }
-    return flow.undeclaredValue(in: payload) == nil ? [] : names
-  }
-
   func jobsCaused(byStarting flow: JobDefinition, with payload: Bytes?) -> [String] {
-    jobsCaused(by: flow.steps, of: flow, with: payload)
+    let names = jobsOfSteps(flow.steps)
+    guard version.follows(.rightsFollowWork), !names.isEmpty, let payload else { return names }
+    return flow.undeclaredValue(in: payload) == nil ? [] : names
   }
 
   /// Returns a step that nobody has permitted. This repeats the check when a run begins, because the

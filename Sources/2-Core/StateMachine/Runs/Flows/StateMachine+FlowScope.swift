@@ -97,7 +97,7 @@ extension StateMachine {
     let slots = started.compactMap { jobs.slot(nameOrID: $0) }.filter { seen.insert($0).inserted }
     let steps = steps + slots.flatMap { flowDefinition(of: $0)?.steps ?? [] }
     return items
-      + jobsCaused(by: steps).map {
+      + jobsOfSteps(steps).map {
         CommandScope.Item(kind: .job, name: $0, target: target(ofJob: $0), isLookedUp: false)
       }
   }
