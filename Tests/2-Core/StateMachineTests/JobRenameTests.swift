@@ -253,6 +253,40 @@ extension SingleNode {
     }
   }
 
+  @Test mutating func oldPartsOfADeletedJobDoNotRunTheNewHolderOfItsFormerName() throws {
+    node.stepJob("f", ["a job"])
+    let run = try node.runCommands(of: "f")
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "s", command: "s")] }
+    node.send(.createJob, CreateJobRequest(job: Job(name: "p").running("parent")))
+    let parent = node.enqueue("p") { $0.children = [EnqueueRequest(job: "a")] }
+    try node.drainCommands(failing: "v1")
+    #expect(node.obstacle() == nil)
+    #expect(node.send(.deleteJob, DeleteJobRequest(job: "b")).isSuccess)
+    try node.continueReloaded()
+    node.send(.createJob, CreateJobRequest(job: Job(name: "a").running("other")))
+    node.requeueKeeping(run)
+    _ = node.repeatFlow(parent)
+    #expect(try node.drainCommands() == [])
+    #expect(!node.rollBack("f", to: 1).isSuccess)
+    node.revise("f", "steps") { $0.steps = [FlowStep(name: "a")] }
+    _ = node.job("b")
+    for (version, job) in [(UInt64(1), "b"), (3, "a")] {
+      #expect(node.rollBack("f", to: version).message(Job.self)?.steps.first?.jobName == job)
+    }
+  }
+
+  @Test mutating func formerNamesOfDeletedJobsAreLimited() throws {
+    for _ in 0...StateMachine.maxRenames {
+      _ = node.apply([
+        Command(.renameJob, RenameJobRequest(job: "a", newName: "b"), by: "ann"),
+        Command(.deleteJob, DeleteJobRequest(job: "b"), by: "ann"),
+        Command(.createJob, CreateJobRequest(job: Job(name: "a").running("v1")), by: "ann"),
+      ])
+    }
+    #expect(node.records(.formerNames).count == StateMachine.maxRenames)
+    try node.expectSameAfterRestart()
+  }
+
   @Test(arguments: [("a", "b"), ("original", "original")])
   mutating func importRecordFollowsUnlessItWasCopied(_ before: String, _ after: String) {
     let records = [before, after].map { "@job=\(JobDefinition.importHash($0)) zone=1" }

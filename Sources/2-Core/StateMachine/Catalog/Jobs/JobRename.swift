@@ -9,11 +9,26 @@ struct JobRename: Hashable, Sendable {
   var version: UInt64
   var old: String
   var new: String
+
+  static func write(_ renames: [JobRename], to record: inout RecordWriter) {
+    record.number(renames.count)
+    for rename in renames {
+      record.id(rename.id)
+      record.number(rename.version)
+      for name in [rename.old, rename.new] { record.text(name) }
+    }
+  }
+
+  static func read(from record: inout RecordReader) -> [JobRename] {
+    (0..<record.items()).map { _ in
+      JobRename(id: record.id(), version: record.number(), old: record.text(), new: record.text())
+    }
+  }
 }
 
 extension JobDefinition {
   /// Returns the definition of version `number` with the names that were changed after that version.
-  /// - Parameter successor: the current name of a step's job, if that was renamed and still exists.
+  /// - Parameter successor: the last name of a step's job, if that was renamed.
   func following(
     _ renames: [JobRename], after number: UInt64, successor: (String) -> String? = { _ in nil }
   ) -> JobDefinition {
@@ -45,7 +60,7 @@ extension JobDefinition {
 
 /// Resolves the job names in stored records, which a rename does not rewrite (decision 0084).
 struct RenamedJobs: Sendable {
-  /// The last rename of each job.
+  /// The last rename of each job, including deleted jobs.
   private(set) var latest: [RecordID: JobRename] = [:]
   private var former: [String: [(job: RecordID, records: Range<RecordID>)]] = [:]
 
@@ -56,7 +71,7 @@ struct RenamedJobs: Sendable {
   }
 
   mutating func remove(_ job: RecordID) {
-    guard latest.removeValue(forKey: job) != nil else { return }
+    latest[job] = nil
     former = former.mapValues { $0.filter { $0.job != job } }.filter { !$0.value.isEmpty }
   }
 

@@ -171,12 +171,7 @@ struct JobState: Sendable {
     var record = RecordWriter(capacity: 256)
     record.byte(
       (isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8))
-    if !renames.isEmpty { record.number(renames.count) }
-    for rename in renames {
-      record.id(rename.id)
-      record.number(rename.version)
-      for name in [rename.old, rename.new] { record.text(name) }
-    }
+    if !renames.isEmpty { JobRename.write(renames, to: &record) }
     if let valueAuthors { record.texts(valueAuthors.value) }
     record.number(number)
     record.time(created)
@@ -216,9 +211,7 @@ struct JobState: Sendable {
     let format = head & ~8
     guard (1...4).contains(format) else { return nil }
     var job = JobState()
-    job.renames = (0..<(head == format ? 0 : record.items())).map { _ in
-      JobRename(id: record.id(), version: record.number(), old: record.text(), new: record.text())
-    }
+    if head != format { job.renames = JobRename.read(from: &record) }
     job.isDisabledByFile = format == 2 || format == 4
     if format > 2 { job.valueAuthors = Boxed(record.texts()) }
     job.id = id

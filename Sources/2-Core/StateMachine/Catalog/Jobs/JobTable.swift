@@ -97,7 +97,7 @@ struct JobTable: Sendable {
   /// The number of jobs that are `isUnlisted`.
   private(set) var hiddenCount = 0
   private(set) var ready = ReadyIndex()
-  private(set) var directory = JobDirectory()
+  var directory = JobDirectory()
   /// Counts, by pool and job, the claims of the job's definition and of its waiting executions.
   private var claims: [String: [Int32: Int]] = [:]
   /// The jobs whose gates must be re-evaluated at the end of the entry.

@@ -4,7 +4,7 @@ import Units
 /// Renames a job. Everything that refers to the job either follows, or prevents the rename
 /// (decision 0084).
 extension StateMachine {
-  private static let maxRenames = 1_000
+  static let maxRenames = 1_000
 
   mutating func renameJob(
     _ request: RenameJobRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -67,6 +67,18 @@ extension StateMachine {
     }
   }
 
+  /// Without this record, an old step or child would run the next job that takes a former name.
+  mutating func keepRenames(ofRemoved slot: Int32, _ output: inout ApplyOutput) {
+    var record = RecordWriter()
+    JobRename.write(jobs[job: slot].renames, to: &record)
+    output.put(Keys.key(.formerNames, jobs[job: slot].id), record.bytes)
+    let removed = jobs.directory.renamed.latest.filter { jobs.slot(of: $0.key) == nil }
+    if removed.count >= Self.maxRenames, let old = removed.min(by: { $0.value.id < $1.value.id }) {
+      jobs.directory.renamed.remove(old.key)
+      output.delete(Keys.key(.formerNames, old.key))
+    }
+  }
+
   /// A rename edits the flows that run the job. Only an admin may make a syncer's files outdated, or
   /// separate a name from its approval rule.
   func scope(renaming request: RenameJobRequest) -> CommandScope {
@@ -101,7 +113,8 @@ extension StateMachine {
 
   /// Fails with the new name of a job that had this name, unless a visible job has it now.
   func checkNotRenamed(_ name: String, _ visibility: Visibility) throws(Failure) {
-    let former = visibility.renamed.jobs(formerlyNamed: name).last { visibility.shows(job: $0) }
+    let former = visibility.renamed.jobs(formerlyNamed: name)
+      .last { jobs.slot(of: $0) != nil && visibility.shows(job: $0) }
     guard let former, let new = visibility.renamed.latest[former]?.new, new != name,
       jobs.slot(nameOrID: name) == nil || !shows(job: name, to: visibility)
     else { return }

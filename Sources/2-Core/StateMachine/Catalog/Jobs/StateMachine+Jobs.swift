@@ -288,6 +288,7 @@ extension StateMachine {
     for version in versionsInOrder(of: slot) where version != jobs[job: slot].current {
       output.delete(Keys.key(.jobVersion, id.rawValue, jobs[version: version].number))
     }
+    if jobs.directory.renamed.latest[id] != nil { keepRenames(ofRemoved: slot, &output) }
     jobs.remove(slot)
   }
 

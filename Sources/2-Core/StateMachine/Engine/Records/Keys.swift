@@ -51,6 +51,7 @@ public import Units
 /// 34 store                    the number of its results
 /// 35 job                      its hosts in LeftOutHosts
 /// 36 execution                the window in ThrottleWindows that it opened
+/// 37 deleted job              its list of JobRename
 /// 39 name of a queue          WindowPlan
 /// 3A issuer                   IssuerRecord
 /// 3B last sign-in             IdentityRecord
@@ -154,6 +155,7 @@ public enum Keys {
     case leftOutHosts = 0x35
     /// Keyed by the execution that opened the window.
     case throttleWindow = 0x36
+    case formerNames = 0x37
     /// Keyed by queue name.
     case windowPlan = 0x39
     case issuer = 0x3A

@@ -98,6 +98,11 @@ extension StateMachine {
         }
         machine.freezes.put(freeze)
       case .job: return loadJob(key, value)
+      case .formerNames:
+        var record = RecordReader(value)
+        let renames = JobRename.read(from: &record)
+        guard let id = key.number(), !record.isDamaged else { return false }
+        for rename in renames { machine.jobs.directory.renamed.add(rename, of: RecordID(id)) }
       case .jobVersion: return loadVersion(key, value)
       case .jobCounts:
         guard let id = key.number(), let counts = JobCounts(value),

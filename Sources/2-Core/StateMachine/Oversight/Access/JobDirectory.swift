@@ -28,7 +28,6 @@ struct JobDirectory: Sendable {
   }
 
   mutating func remove(_ id: RecordID) {
-    renamed.remove(id)
     withNotSelfRule.remove(id)
     if let target = targets.removeValue(forKey: id) { ids[target.name] = nil }
   }
