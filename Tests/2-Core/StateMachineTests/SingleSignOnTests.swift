@@ -108,11 +108,13 @@ extension SingleNode {
     var node = SingleNode.withIssuer()
     node.enter("a", "ops")
     node.personalToken("p")
+    let old = node.exchange("b", ["ops"], issued: node.clock - .seconds(5))
     let issuer = node.machine.access.trustedIssuers[0]
     let body = ExchangeTokenCommand(
       issuer: issuer.id, issuerVersion: issuer.version, displayName: "", groups: [], secretHash: [])
     node.apply([Command(CommandHeader(.exchangeToken, principal: user), body: body.encoded())])
     #expect(node.expiry("a") == nil && node.expiry("p") != nil && node.roles.isEmpty)
+    #expect(node.apply([old]) == [.refused(.signIn(.issuedBeforeRevocation))])
     try node.expectSameAfterRestart()
   }
 
@@ -212,6 +214,31 @@ extension SingleNode {
     for name in ["nobody", "group:company/ops", "user:other/u1"] {
       #expect(node.lock(name).reason == .notFound)
     }
+  }
+
+  @Test(arguments: [(["ops"], false), (["ops", "root"], true)])
+  func earlierIDTokenDoesNotRestoreALostGroup(_ groups: [String], _ isAccepted: Bool) {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "root")
+    let old = node.exchange("b", ["root"], issued: node.clock - .seconds(10))
+    let new = ["c", "d"].map { node.exchange($0, groups, issued: node.clock - .seconds(5)) }
+    #expect(node.apply(new + [old]).map(\.isSuccess) == [true, true, isAccepted])
+    #expect(node.roles.contains(.admin) == isAccepted)
+  }
+
+  @Test(arguments: [true, false]) func lockOutOutlastsItsIssuer(hasSameURL: Bool) throws {
+    var node = SingleNode.withIssuer()
+    node.lock(user)
+    node.send(.deleteIssuer, DeleteIssuerRequest(issuer: "company"))
+    try node.continueReloaded()
+    let url = hasSameURL ? company.url : "https://other.invalid"
+    node.send(
+      .createIssuer, CreateIssuerRequest(issuer: Issuer(name: "new", url: url, clientId: "a")))
+    for name in ["u1", "u2"] { node.bind("user:new/\(name)", .viewer) }
+    #expect(node.enter("a", as: "user:new/u1").isSuccess == !hasSameURL)
+    #expect(node.enter("b", as: "user:new/u2").isSuccess)
+    node.lock("user:new/u1", false)
+    #expect(node.enter("c", as: "user:new/u1").isSuccess)
   }
 
   @Test func accessResetUnlocksTheAdmin() {

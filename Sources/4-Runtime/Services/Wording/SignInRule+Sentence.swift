@@ -28,8 +28,8 @@ extension Refusal.SignInRule {
     case .lockedOut: "this account is locked out: ask an admin to run 'clusterctl access unlock'"
     case .issuedBeforeRevocation:
       """
-      this ID token was issued before your access was revoked: sign out of the provider or the proxy, \
-      and sign in again
+      this ID token was issued before your access was revoked or reduced: sign out of the provider or \
+      the proxy, and sign in again
       """
     case .loginEnded:
       "this code has expired or has already been used: run 'clusterctl login --browser' again"

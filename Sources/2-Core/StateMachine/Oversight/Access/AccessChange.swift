@@ -63,6 +63,12 @@ extension StateMachine {
     advanceAccessRevision(&output)
   }
 
+  mutating func removeTokens(_ tokens: [TokenRecord], _ output: inout ApplyOutput) throws(Refusal) {
+    var change = AccessChange(access)
+    for token in tokens { change.remove(token) }
+    try commit(change, &output)
+  }
+
   /// Makes the nodes flush the access table and read it again.
   mutating func advanceAccessRevision(_ output: inout ApplyOutput) {
     access.revision += 1

@@ -5,8 +5,7 @@ import Units
 extension AccessTable {
   /// Whether the principal has the form of a user, and its issuer exists.
   func isUser(_ principal: String) -> Bool {
-    guard let user = ExternalPrincipal(principal), user.kind == .user else { return false }
-    return issuers.index(named: user.issuer) != nil
+    ExternalPrincipal(principal)?.kind == .user && issuerURL(of: principal) != nil
   }
 
   /// Returns one principal for each person who has the address.

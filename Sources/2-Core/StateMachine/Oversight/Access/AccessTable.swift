@@ -110,11 +110,13 @@ public struct AccessTable: Sendable {
   /// Whether two principals are equal, or are one user at two issuers with the same provider.
   func isSamePerson(_ one: String, _ other: String) -> Bool {
     if one == other { return true }
-    guard let one = ExternalPrincipal(one), let other = ExternalPrincipal(other),
-      one.name == other.name,
-      let first = issuers.index(named: one.issuer), let second = issuers.index(named: other.issuer)
-    else { return false }
-    return issuers[first].definition.url == issuers[second].definition.url
+    guard let url = issuerURL(of: one), url == issuerURL(of: other) else { return false }
+    return ExternalPrincipal(one)?.name == ExternalPrincipal(other)?.name
+  }
+
+  func issuerURL(of user: String) -> String? {
+    let index = ExternalPrincipal(user).flatMap { issuers.index(named: $0.issuer) }
+    return index.map { issuers[$0].definition.url }
   }
 
   /// Returns the principals that have a binding, without repeats and sorted by their bytes.

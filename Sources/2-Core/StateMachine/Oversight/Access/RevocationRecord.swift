@@ -9,7 +9,7 @@ struct RevocationRecord: StoredResource {
   enum State: UInt8 {
     case locked = 1
     case revoked = 2
-    /// The principal was unlocked or has signed in again.
+    /// The principal was unlocked, has signed in again, or has only lost a group.
     case readmitted = 3
     case usedLogin = 4
   }
@@ -20,6 +20,8 @@ struct RevocationRecord: StoredResource {
   var state: State
   /// ID tokens that were issued up to this time are rejected in every state.
   var time: Instant
+  /// The URL of the user's issuer, so that the record also covers an issuer that replaces it.
+  var url = ""
 
   var version: UInt64 { 1 }
 }
@@ -31,6 +33,7 @@ extension RevocationRecord {
     record.byte(state.rawValue)
     record.text(name)
     record.time(time)
+    if !url.isEmpty { record.text(url) }
     return record.bytes
   }
 
@@ -38,6 +41,7 @@ extension RevocationRecord {
     var record = RecordReader(bytes)
     guard record.byte() == 1, let state = State(rawValue: record.byte()) else { return nil }
     self.init(id: id, name: record.text(), state: state, time: record.time())
+    if !record.isAtEnd { url = record.text() }
     if record.isDamaged { return nil }
   }
 }

@@ -78,12 +78,11 @@ extension StateMachine {
   private mutating func forgetUsers(
     of issuer: IssuerRecord, _ output: inout ApplyOutput
   ) throws(Refusal) {
-    var change = AccessChange(access)
-    for token in access.tokens.reversed()
-    where token.signIn?.parent == issuer.id
-      || version.follows(.people) && ExternalPrincipal(token.principal)?.issuer == issuer.name
-    { change.remove(token) }
-    try commit(change, &output)
+    let tokens = access.tokens.reversed().filter {
+      $0.signIn?.parent == issuer.id
+        || version.follows(.people) && ExternalPrincipal($0.principal)?.issuer == issuer.name
+    }
+    try removeTokens(tokens, &output)
     for index in access.identities.all.indices.reversed()
     where ExternalPrincipal(access.identities[index].name)?.issuer == issuer.name {
       access.identities.remove(at: index, &output)

@@ -23,11 +23,13 @@ extension AccessTable {
     if records.contains(where: { issued <= $0.time }) { throw .signIn(.issuedBeforeRevocation) }
   }
 
-  /// Returns the principal, and the same user's principals at the provider's other issuers.
+  /// Returns the principal, and the same user's principals at the provider's other or former issuers.
   fileprivate func aliases(of principal: String) -> [String] {
     guard let user = ExternalPrincipal(principal) else { return [principal] }
-    let all = issuers.all.map { "user:\($0.name)/\(user.name)" }
-    return [principal] + all.filter { $0 != principal && isSamePerson($0, principal) }
+    let (all, url) = (issuers.all.map { "user:\($0.name)/\(user.name)" }, issuerURL(of: principal))
+    let current = [principal] + all.filter { $0 != principal && issuerURL(of: $0) == url }
+    let others = revocations.all.filter { $0.url == url && !current.contains($0.name) }
+    return current + others.map(\.name).filter { ExternalPrincipal($0)?.name == user.name }
   }
 }
 
@@ -51,9 +53,7 @@ extension StateMachine {
     if request.locked {
       let count = access.revocations.all.count { $0.state == .locked }
       guard count < StateMachine.maxAccessRecords else { throw .quota(.principal, count: count) }
-      var change = AccessChange(access)
-      for token in access.tokens where names.contains(token.principal) { change.remove(token) }
-      try commit(change, &output)
+      try removeTokens(access.tokens.filter { names.contains($0.principal) }, &output)
     }
     for name in names {
       // An ID token's time is in whole seconds, and one from just after the unlocking must be accepted.
@@ -93,17 +93,18 @@ extension StateMachine {
     setRevocation(of: hash.description, .usedLogin, start, &output)
   }
 
-  private mutating func setRevocation(
+  mutating func setRevocation(
     of name: String, _ state: RevocationRecord.State, _ cutoff: Instant, _ output: inout ApplyOutput
   ) {
     let latest = max(cutoff, access.revocation(of: name)?.time ?? cutoff)
+    let url = access.issuerURL(of: name) ?? access.revocation(of: name)?.url ?? ""
     var replaced = access.revocations.index(named: name)
     if replaced == nil, access.revocations.all.count >= 2 * StateMachine.maxAccessRecords {
       replaced = access.revocations.all.firstIndex { [.revoked, .readmitted].contains($0.state) }
     }
     if let replaced { access.revocations.remove(at: replaced, &output) }
-    let record = RevocationRecord(id: entry.nextID(), name: name, state: state, time: latest)
-    access.revocations.insert(record, &output)
+    let new = RevocationRecord(id: entry.nextID(), name: name, state: state, time: latest, url: url)
+    access.revocations.insert(new, &output)
     advanceAccessRevision(&output)
   }
 }

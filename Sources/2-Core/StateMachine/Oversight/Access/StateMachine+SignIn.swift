@@ -73,9 +73,7 @@ extension StateMachine {
     // If the token no longer exists, the caller has already signed out.
     if let token = access.token(credential) {
       guard token.signIn != nil, token.ticket(credential) == nil else { throw .signIn(.noSignIn) }
-      var change = AccessChange(access)
-      change.remove(token)
-      try commit(change, &output)
+      try removeTokens([token], &output)
     }
     return answer(output) { Empty().encoded() }
   }
@@ -83,12 +81,9 @@ extension StateMachine {
   /// Removes at most 100 expired sign-ins. The next entry continues with the rest.
   mutating func removeEndedSignIns(_ output: inout ApplyOutput) {
     guard access.firstSignInEnd <= time else { return }
-    var change = AccessChange(access)
-    for token in access.tokens.filter({ $0.signIn != nil && $0.end <= time }).prefix(100) {
-      change.remove(token)
-    }
-    // The commit cannot fail, because a sign-in never counts as the last admin's token.
-    try? commit(change, &output)
+    let ended = access.tokens.filter { $0.signIn != nil && $0.end <= time }
+    // This cannot fail, because a sign-in never counts as the last admin's token.
+    try? removeTokens(Array(ended.prefix(100)), &output)
     access.findFirstSignInEnd()
   }
 }

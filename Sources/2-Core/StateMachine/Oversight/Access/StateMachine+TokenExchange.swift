@@ -19,8 +19,13 @@ extension StateMachine {
     else { throw .signIn(.issuerChanged) }
     let (user, groups) = (command.principal, access.bound(among: request.groups))
     try access.checkAdmission(of: user, issued: request.issued ?? .distantFuture)
+    let earlier = access.tokens.filter { $0.principal == user && $0.signIn != nil }
+    // After the loss of a group, an earlier ID token must not restore it. Its time is in whole seconds.
+    let cutoff = min(request.issued ?? time, time) - .seconds(1)
     if request.secretHash.isEmpty, version.follows(.people) {
-      try withdrawGroups(of: user, &output)
+      try removeTokens(earlier, &output)
+      if let index = access.identities.index(named: user) { forgetGroups(at: index, &output) }
+      setRevocation(of: user, access.revocation(of: user)?.state ?? .readmitted, cutoff, &output)
       return .success([])
     }
     guard !groups.isEmpty || !access.bindings(of: user).isEmpty else {
@@ -42,7 +47,6 @@ extension StateMachine {
       end: time + issuer.signInLifetime, creator: user)
     token.signIn = TokenRecord.SignIn(parent: issuer.id, isTicket: false, limit: token.end)
     var change = AccessChange(access)
-    let earlier = access.tokens.filter { $0.principal == user && $0.signIn != nil }
     if !earlier.isEmpty, access.identity(of: user)?.groups != groups {
       // Rights belong to the principal, so these sign-ins would get groups that they never proved.
       for signIn in earlier { change.remove(signIn) }
@@ -52,27 +56,16 @@ extension StateMachine {
     change.put(token)
     try commit(change, &output)
     readmit(user, &output)
+    let before = access.bound(among: access.identity(of: user)?.groups ?? [])
+    if version.follows(.people), cutoff > .epoch, !before.allSatisfy(groups.contains) {
+      setRevocation(of: user, .readmitted, cutoff, &output)
+    }
     forgetIdentity(of: user, &output)
     removeUnusedIdentities(&output)
-    access.identities.insert(
-      IdentityRecord(
-        id: token.id, name: user, displayName: request.displayName, groups: groups, signInTime: time
-      ),
-      &output)
+    let identity = IdentityRecord(
+      id: token.id, name: user, displayName: request.displayName, groups: groups, signInTime: time)
+    access.identities.insert(identity, &output)
     return answer(output) { token.message.encoded() }
-  }
-
-  /// Ends a user's sign-ins, and takes the groups away from the user's personal tokens.
-  private mutating func withdrawGroups(of user: String, _ output: inout ApplyOutput) throws(Refusal)
-  {
-    var change = AccessChange(access)
-    for token in access.tokens where token.principal == user && token.signIn != nil {
-      change.remove(token)
-    }
-    try commit(change, &output)
-    guard let index = access.identities.index(named: user) else { return }
-    forgetGroups(at: index, &output)
-    advanceAccessRevision(&output)
   }
 
   mutating func forgetIdentity(of principal: String, _ output: inout ApplyOutput) {
