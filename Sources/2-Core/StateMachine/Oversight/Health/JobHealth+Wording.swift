@@ -38,13 +38,12 @@ extension JobHealth {
     switch reason {
     case .lastRunFailed:
       let runs = count > 1 ? "\(count) runs in a row have failed. The last one" : "The last run"
+      // `clusterctl run` would lose the parameters, the host and the scheduled time of the failed run.
+      let again = "repeat the failed work with 'clusterctl execution requeue \(flow ?? execution)'"
       guard detail != "EXPIRED" else {
         return (
           "\(runs) expired before it could start",
-          """
-          Use 'clusterctl worker list' to check that a worker is available for the job, then \
-          run the job again with 'clusterctl run \(job)'.
-          """
+          "Use 'clusterctl worker list' to check that the job has a worker, then \(again)."
         )
       }
       let end =
@@ -59,10 +58,6 @@ extension JobHealth {
         host.isEmpty
         ? "Inspect the run with 'clusterctl execution get"
         : "Read the run's log with 'clusterctl logs"
-      let again =
-        (flow ?? (host.isEmpty ? execution : nil))
-        .map { "repeat the failed work with 'clusterctl execution requeue \($0)'" }
-        ?? "run the job again with 'clusterctl run \(job)'"
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
         "\(look) \(execution)', fix the cause, and \(again)."

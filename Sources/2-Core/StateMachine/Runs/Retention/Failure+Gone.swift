@@ -6,7 +6,7 @@ extension Failure {
   /// record remains that could show whether it did.
   static func gone(_ kind: String, _ id: RecordID) -> Failure {
     var failure = Failure.notFound(kind, id.text)
-    failure.message += ": retention may have removed it"
+    failure.message += ": retention may have removed it, or your role may not cover it"
     return failure
   }
 }
