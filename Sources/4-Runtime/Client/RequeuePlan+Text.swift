@@ -35,6 +35,8 @@ extension RequeuePlan.Part {
     }
   }
 
+  package var title: String { path.replacing("*", with: "(hosts selected at the start)") }
+
   package var action: String {
     repeatsWork ? "repeat" : runs ? "run" : reason == .kept ? "keep" : "skip"
   }

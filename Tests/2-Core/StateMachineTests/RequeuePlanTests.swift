@@ -28,10 +28,21 @@ import Units
   private mutating func request(
     _ id: RecordID, from: String = "", isDryRun: Bool = false, seen: [String] = []
   ) throws -> CommandOutcome {
+    let body = try command(id, from: from, isDryRun: isDryRun, seen: seen)
+    return node.propose(.requeue, body)
+  }
+
+  private func command(_ id: RecordID, from: String = "", isDryRun: Bool = false, seen: [String])
+    throws -> Bytes
+  {
     var options = RequeueCommand.Options(isDryRun: isDryRun, keepsDefinition: false)
     (options.fromStep, options.fingerprints) = (from, seen)
-    let command = RequeueCommand(sources: [try KeepingTests.source(node, id)], options: options)
-    return node.propose(.requeue, command.encoded())
+    guard
+      case .success(let bytes) = node.query(.requeueSource, GetExecutionRequest(execution: id.text)),
+      let found = RequeueCandidate(bytes[...])
+    else { throw Failure.gone("execution", id) }
+    options.origins = [.init(jobVersion: found.jobVersion, before: found.before)]
+    return RequeueCommand(sources: [found.source], options: options).encoded()
   }
 
   private mutating func plan(_ id: RecordID, from: String = "") throws -> RequeuePlan {
@@ -164,10 +175,28 @@ import Units
     let seen = try plan(id).fingerprint
     node.send(.disableJob, DisableJobRequest(job: "f"))
     #expect(try request(id, seen: [seen]).failure == nil)
+    let seenAgain = try plan(id).fingerprint
     node.edit("inner", "steps") { $0.steps = [FlowStep(name: "charge", command: "charge")] }
-    #expect(try request(id, seen: [seen]).reason == .versionMismatch)
+    #expect(try request(id, seen: [seenAgain]).reason == .versionMismatch)
     node.send(.enableJob, EnableJobRequest(job: "f"))
     #expect(try node.runToEnd() == "ship")
+  }
+
+  @Test(arguments: [[], ["pay"]])
+  mutating func oneListingConfirmsOnlyOneRequeue(steps: [String]) throws {
+    node.stepJob("f", steps) { if steps.isEmpty { $0.command = "pay" } }
+    let id = try node.newExecution("f")
+    node.cancel(id)
+    try node.settleFlows()
+    for _ in 0..<2 {
+      let seen = try plan(id).fingerprint
+      // The leader builds both commands before it applies the first.
+      let body = try command(id, seen: [seen])
+      #expect(node.propose(.requeue, body).failure == nil)
+      #expect(node.propose(.requeue, body).reason == .versionMismatch)
+      try node.runToEnd()
+      #expect(try request(id, seen: [seen]).reason == .versionMismatch)
+    }
   }
 
   @Test mutating func requeueThatNeverBeganPassesItsPlanOn() throws {

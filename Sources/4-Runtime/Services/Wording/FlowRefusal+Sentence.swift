@@ -55,8 +55,8 @@ extension FlowRefusal {
       "step '\(first)' cannot undo '\(names.last ?? "")': name an ordinary step that it depends on"
     case .planChanged:
       """
-      the parts that execution \(first) would run again differ from those that were listed: review the \
-      new list, and confirm again
+      execution \(first) has been requeued in the meantime, or the parts that would run differ from \
+      those that were listed: review the new plan, and confirm again
       """
     case .resultsGone:
       "the results of the steps of execution \(first) are no longer stored: run the whole flow again"

@@ -17,6 +17,7 @@ extension StateMachine {
     var planned: [NewExecution] = []
     var plans: [Int: RequeuePlan] = [:]
     var kept: [KeptDefinitions.Item?] = []
+    let latest = latestRequeues(command)
     for (index, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
         throw .executionLive(source.execution, state: executions[slot].state(at: time))
@@ -42,7 +43,9 @@ extension StateMachine {
       new.options.runKey = nil
       new.options.flow = try flowOptions(repeating: source)
       if version.follows(.plannedRequeues) {
-        plans[index] = try planRequeue(of: source, as: &new, kept: kept[index]?.definition, command)
+        plans[index] = try planRequeue(
+          of: source, as: &new, kept: kept[index]?.definition, after: latest[source.execution],
+          command)
       }
       planned.append(new)
     }

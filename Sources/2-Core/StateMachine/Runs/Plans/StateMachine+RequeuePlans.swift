@@ -10,10 +10,46 @@ extension StateMachine {
     newestVersion(ofPart: name).flatMap { jobs[version: $0].definition.policy.flow?.value }
   }
 
+  /// Returns the latest requeue of each source that has one. The leader has read the stored links, but
+  /// another requeue may have been applied since then, which a confirmed request must not overlook.
+  func latestRequeues(_ command: RequeueCommand) -> [RecordID: RecordID] {
+    guard let options = command.options else { return [:] }
+    let stored = zip(command.sources, options.origins).map { ($0.execution, $1.before) }
+    var latest = Dictionary(stored.filter { $0.1 != .none }) { max($0, $1) }
+    guard !options.fingerprints.isEmpty else { return latest }
+    // A dead letter has no requeue, so the usual request does not scan its job's backlog.
+    let unsure = command.sources.filter { deadLetters.job(of: $0.execution) == nil }
+    for job in Set(unsure.compactMap { jobs.slot(of: $0.job) }) {
+      var next = executions.first(ofJob: job)
+      while let slot = next {
+        let (id, source) = (executions[slot].id, executions[slot].requeuedFrom)
+        if source != .none { latest[source] = max(id, latest[source] ?? id) }
+        next = executions.next(after: slot)
+      }
+    }
+    return latest
+  }
+
   /// Gives the new execution the members that it runs and keeps.
-  /// - Returns: the description of those members, or nil if the execution is not a flow.
+  /// - Returns: the description of those members. Without a flow, only a dry run has one.
   func planRequeue(
     of source: RequeueSource, as new: inout NewExecution, kept: JobDefinition?,
+    after latest: RecordID?,
+    _ command: RequeueCommand
+  ) throws(Refusal) -> RequeuePlan? {
+    var plan = try planFlow(of: source, as: &new, kept: kept, after: latest, command)
+    let hash = plan?.fingerprint ?? fingerprint(of: [], nil, source.execution, latest)
+    let seen = command.options?.fingerprints ?? []
+    if plan != nil || latest != nil, !seen.isEmpty, !seen.contains(hash) {
+      throw .flow(FlowRefusal(.planChanged, names: [source.execution.text]))
+    }
+    if plan == nil, command.options?.isDryRun == true { plan = RequeuePlan(fingerprint: hash) }
+    return plan
+  }
+
+  private func planFlow(
+    of source: RequeueSource, as new: inout NewExecution, kept: JobDefinition?,
+    after latest: RecordID?,
     _ command: RequeueCommand
   ) throws(Refusal) -> RequeuePlan? {
     let definition = kept.map { $0.policy.flow?.value } ?? flowDefinition(of: new.job)
@@ -41,10 +77,6 @@ extension StateMachine {
     (options.plan, options.store) = (plan.members, restarts ? .none : store ?? .none)
     new.options.flow = options
 
-    let fingerprint = fingerprint(of: plan.parts, definition, source.execution)
-    if let seen = command.options?.fingerprints, !seen.isEmpty, !seen.contains(fingerprint) {
-      throw .flow(FlowRefusal(.planChanged, names: [source.execution.text]))
-    }
     func rank(_ index: Int) -> (Int, Int) {
       (plan.parts[index].repeatsWork ? 0 : plan.parts[index].runs ? 1 : 2, index)
     }
@@ -53,7 +85,7 @@ extension StateMachine {
     return RequeuePlan(
       parts: listed.sorted().map { plan.parts[$0] },
       omittedParts: UInt32(plan.parts.count - listed.count),
-      fingerprint: fingerprint)
+      fingerprint: fingerprint(of: plan.parts, definition, source.execution, latest))
   }
 
   /// Splits `OUTER/INNER` into the names of steps, and checks that these steps exist.
@@ -76,10 +108,11 @@ extension StateMachine {
 
   /// The hash omits commands and settings, because correcting them is the usual prelude to a requeue.
   private func fingerprint(
-    of parts: [RequeuePlan.Part], _ definition: FlowDefinition?, _ id: RecordID
+    of parts: [RequeuePlan.Part], _ definition: FlowDefinition?, _ id: RecordID, _ latest: RecordID?
   ) -> String {
     var record = RecordWriter()
     record.id(id)
+    record.id(latest ?? RecordID.none)
     for part in parts where part.runs {
       record.text(part.path)
       record.flag(part.repeatsWork)

@@ -122,14 +122,15 @@ enum BulkAction: String, CaseIterable, Sendable {
           self == .requeue ? "completed" : "id", .fieldInvalid,
           "the action applies to none of the selected executions")
       }
-      return try await SeenReruns.ifUnchanged(self == .requeue ? found : [], visit) {
-        let done =
-          self == .requeue
-          ? try await UInt64(
-            visit.requeueAsListed(request(selection, values), hasFlows: hasFlows).items.count)
-          : try await start(selection, values, isDryRun: false, visit).done
+      func outcome(_ done: Int) -> Form.Outcome {
         let past = self == .requeue ? "Reran" : self == .cancel ? "Cancelled" : "Dismissed"
         return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
+      }
+      guard self == .requeue else {
+        return outcome(Int(try await start(selection, values, isDryRun: false, visit).done))
+      }
+      return try await SeenReruns.requeue(request(selection, values), of: found, visit) {
+        outcome($0.count)
       }
     }
   }

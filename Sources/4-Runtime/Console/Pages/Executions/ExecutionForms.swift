@@ -53,12 +53,8 @@ enum ExecutionForms {
       }
     }
     return form.submits("Run again") { values in
-      try await SeenReruns.ifUnchanged([execution], visit) {
-        let answer = try await visit.requeueAsListed(
-          makeRequest(values), hasFlows: execution.mayHaveParts)
-        return .done(
-          "Started a new execution.", at: .execution(answer.items.first?.requeuedAs ?? execution.id)
-        )
+      try await SeenReruns.requeue(makeRequest(values), of: [execution], visit) {
+        .done("Started a new execution.", at: .execution($0.first?.requeuedAs ?? execution.id))
       }
     }
   }

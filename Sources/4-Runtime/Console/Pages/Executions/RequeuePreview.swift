@@ -17,37 +17,29 @@ extension RequestContext {
       var table = Table("plan-\(item.execution)", ["Part", "Action", .init("Reason", .wide)])
       for (index, part) in plan.parts.enumerated() {
         let action: HTML = part.runs ? "<b>\(part.action)</b>" : .text(part.action)
-        table.add(String(index), [.text(part.path), action, .text(plan.explanation(of: part))])
+        table.add(String(index), [.text(part.title), action, .text(plan.explanation(of: part))])
       }
       let rest: HTML =
         plan.omittedParts > 0 ? "<p>And \(Int(plan.omittedParts).grouped) more.</p>" : ""
       return "<p>Plan for \(HTML.execution(item.execution)):</p>\(table.html)\(rest)"
     }
     let listed = items.compactMap { $0.plan?.fingerprint }.joined(separator: " ")
-    return items.isEmpty
+    return HTML(tables).isEmpty
       ? "" : HTML(tables) + Form.hidden([Parameters.Pair(name: Self.plansName, value: listed)])
   }
 
-  /// Fails if a flow would run other parts than the form has listed.
-  func requeueAsListed(_ request: RequeueExecutionsRequest, hasFlows: Bool) async throws
-    -> RequeueExecutionsResponse
+  /// Returns a request that fails if a flow would run other parts than the form has listed.
+  func confirmingPlans(of request: RequeueExecutionsRequest) async throws
+    -> RequeueExecutionsRequest
   {
     var request = request
     request.fingerprints = input[Self.plansName].split(separator: " ").map(String.init)
-    // The form has listed nothing if its preview failed.
-    if hasFlows, request.fingerprints.isEmpty,
-      try await plannedItems(request).contains(where: {
-        $0.plan?.parts.contains(where: \.repeatsWork) == true
-      })
-    {
-      request.fingerprints = ["none"]
+    guard request.fingerprints.isEmpty else { return request }
+    // The form has listed nothing if there are no flows, or if its preview failed.
+    request.fingerprints = try await plannedItems(request).compactMap(\.plan).map {
+      $0.parts.contains(where: \.repeatsWork) ? "none" : $0.fingerprint
     }
-    // Forms that showed the same reruns share an idempotency key, even on different nodes.
-    let answer: RequeueExecutionsResponse = try await node.write(
-      Methods.ExecutionService.requeueExecutions, request,
-      form: input.value(SeenReruns.name) ?? input[Form.keyName])
-    warnings.add(answer.answerWarnings)
-    return answer
+    return request
   }
 
   private func plannedItems(_ request: RequeueExecutionsRequest) async throws

@@ -246,7 +246,9 @@ struct ExecutionRequeue: ClusterCommand {
     if listed.repeatsWork {
       Terminal.printError(listed.planLines.joined(separator: "\n"))
       try options.confirmation.ask("repeat parts that have already completed")
-    } else if listed.items.contains(where: { $0.plan != nil && !$0.requeuedBefore.isEmpty }) {
+    } else if listed.items.contains(where: {
+      $0.plan?.parts.isEmpty == false && $0.requeuedBefore != ""
+    }) {
       try options.confirmation.ask("repeat the work of the earlier requeue")
     }
     return listed.items.compactMap { $0.plan?.fingerprint }
@@ -302,7 +304,7 @@ extension RequeueExecutionsResponse {
     items.flatMap { item -> [String] in
       guard let plan = item.plan, !plan.parts.isEmpty else { return [] }
       var table = Table([.init("PART"), .init("ACTION"), .init("REASON")])
-      for part in plan.parts { table.add([part.path, part.action, plan.explanation(of: part)]) }
+      for part in plan.parts { table.add([part.title, part.action, plan.explanation(of: part)]) }
       let rest = plan.omittedParts > 0 ? ["and \(plan.omittedParts) more"] : []
       return ["", "plan for \(item.execution) (fingerprint \(plan.fingerprint))"] + table.lines
         + rest
