@@ -67,6 +67,7 @@ struct ExecutionService {
             page.executions[index].workerHost = live.workerHost
             page.executions[index].workerLostTime = live.workerLostTime
             page.executions[index].waiting = live.waiting
+            page.executions[index].cancelling = live.cancelling
             page.executions[index].maxAttempts = live.maxAttempts
           }
           call.respond(page.encoded(), at: answer.position)

@@ -1,7 +1,12 @@
 """Repairing a failure repeats no finished work, and stops no other work."""
 
+from concurrent.futures import ThreadPoolExecutor
+from urllib.parse import urlencode
+from urllib.request import Request, urlopen
+
 from browser import ConsoleTest
 from nodes import eventually
+from playwright.sync_api import expect
 
 
 class Repair(ConsoleTest):
@@ -43,20 +48,41 @@ class Repair(ConsoleTest):
             self.press(button)
             self.assertNotEqual(self.first("job = pay"), theirs)
 
-    def test_simultaneous_submissions_start_one_rerun(self):
+    def test_simultaneous_submissions_on_all_nodes_start_one_rerun(self):
         self.create("refund", command="false")
         failed = self.site.enqueue("refund", "FAILED")
         self.open(f"/executions/{failed}/requeue")
-        # The contents differ, so that no idempotency key can merge the submissions.
-        submit = """form => Promise.all(["", "true"].map(async keep => {
-          const body = new URLSearchParams(new FormData(form));
-          body.set("keep_definition", keep);
-          return (await fetch(form.action, { method: "POST", body })).url;
-        }))"""
-        pages = self.main.locator("form[data-form]").evaluate(submit)
+        form = self.main.locator("form[data-form]")
+        fields = form.evaluate("form => Object.fromEntries(new FormData(form))")
+        consoles = [self.site.url_of(name) for name in self.site.nodes]
+
+        def submit(url):
+            # The contents differ, so that no idempotency key can merge the submissions.
+            body = urlencode(fields | {"payload": f'"{url}"'}).encode()
+            request = Request(f"{url}/executions/{failed}/requeue", body, {"Origin": url})
+            with urlopen(request, timeout=60) as page:
+                return page.url
+
+        with ThreadPoolExecutor() as pool:
+            pages = list(pool.map(submit, consoles))
         rerun, *others = (one["id"] for one in self.site.executions("job = refund"))
         self.assertEqual(others, [failed])
-        self.assertEqual(pages, [f"{self.site.url}/executions/{rerun}"] * 2)
+        self.assertEqual(pages, [f"{url}/executions/{rerun}" for url in consoles])
+        self.open("/executions?job=refund")
+        self.sees("run again as")
+
+    def test_the_advised_command_repeats_the_values_of_the_failed_run(self):
+        self.create("bill", command="false")
+        self.site.enqueue("bill", "FAILED", payload={"site": "b"})
+        advice = self.site.get("/jobs/bill")["health"]["nextStep"]
+        again = self.site.ctl(*advice.split("'")[-2].split()[1:], "-o", "name").strip()
+        self.assertEqual(self.site.wait(again, "FAILED").get("payload"), {"site": "b"})
+
+    def test_the_plan_says_when_hosts_are_selected(self):
+        self.create("patch", command="false", target={"mode": "ALL"})
+        run = self.site.enqueue("patch", "FAILED")
+        plan = self.site.ctl("execution", "requeue", run, "--payload", "[1]", "--dry-run")
+        self.assertIn("(hosts selected at the start)", plan)
 
     def test_a_rerun_keeps_the_queue_and_the_time_of_its_schedule(self):
         self.create("dump", command="false")
@@ -74,6 +100,9 @@ class Repair(ConsoleTest):
         run = self.site.enqueue("migrate")
         self.first("job = migrate AND state = RUNNING")
         later = self.site.enqueue("migrate", delay="3600s")
+        for page in "/", "/executions":
+            self.open(page)
+            expect(self.main.get_by_role("link", name="Waiting 1", exact=True)).to_be_visible()
         self.open("/executions?state=waiting&job=migrate")
         self.sees("This page omits 1 running flow")
         self.assertEqual(self.main.locator("tbody tr").count(), 1)
@@ -97,6 +126,8 @@ class Repair(ConsoleTest):
         self.assertEqual((found["state"], found.get("cancelling", False)), ("RUNNING", False))
         self.open(f"/executions/{run}/cancel")
         self.sees("1 part in progress")
+        self.open("/executions?job=roll")
+        self.sees("Cancelling")
 
     def test_a_flow_is_counted_once_and_rerun_once(self):
         def completed():

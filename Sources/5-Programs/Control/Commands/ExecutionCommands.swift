@@ -33,7 +33,7 @@ enum ExecutionText {
   /// Returns why the execution is waiting, or what went wrong.
   static func reason(_ execution: Execution) -> String {
     if let waiting = execution.waiting, waiting.reason != .unspecified {
-      let name = waiting.reason.protoName ?? ""
+      let name = execution.cancelling ? "being cancelled" : waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
     if !execution.stopError.isEmpty { return "the launcher cannot stop the command" }

@@ -111,14 +111,18 @@ extension StateMachine {
     }
   }
 
+  private func waitingCount(_ job: JobState) -> Int {
+    job.live - job.running - (flows.inProgress[job.id] ?? 0)
+  }
+
   private func counts(of all: [JobSummaryKey]) -> [Count] {
     let running = all.reduce(0) { $0 + jobs[job: $1.slot].running }
-    let live = all.reduce(0) { $0 + jobs[job: $1.slot].live }
+    let waiting = all.reduce(0) { $0 + waitingCount(jobs[job: $1.slot]) }
     let dead = all.reduce(0) { $0 + $1.deadLetters }
     let ofJobs = JobSummaryKey.Group.allCases.map { group in
       (group.rawValue, all.count { $0.isIn(group) })
     }
-    let ofExecutions = [("RUNNING", running), ("WAITING", live - running), ("DEAD_LETTERS", dead)]
+    let ofExecutions = [("RUNNING", running), ("WAITING", waiting), ("DEAD_LETTERS", dead)]
     // The counts that earlier releases returned keep their positions.
     return (Array(ofJobs[..<5]) + ofExecutions + ofJobs[5...]).map {
       Count(name: $0, count: UInt64(clamping: $1))
@@ -137,7 +141,7 @@ extension StateMachine {
       lastSuccess: job.lastSuccess, lastFailure: job.lastFailure,
       deadLetters: UInt64(key.deadLetters),
       running: UInt64(clamping: state.running),
-      waiting: UInt64(clamping: state.live - state.running),
+      waiting: UInt64(clamping: waitingCount(state)),
       usualDuration: job.usualDuration, lastRunTime: job.lastRunTime, nextRunTime: job.nextRunTime,
       nextRunSkipped: job.nextRunSkipped, scheduleCount: UInt32(clamping: state.schedules.count),
       atBoot: job.atBoot)

@@ -39,6 +39,8 @@ struct FlowTable: Sendable {
   private(set) var paused: [RecordID: Set<RecordID>] = [:]
   /// Maps a job to the number of its flows of steps that have begun.
   private(set) var running: [RecordID: Int] = [:]
+  /// Like `running`, but also counts the flows of hosts and items, and the steps of each host as a flow.
+  private(set) var inProgress: [RecordID: Int] = [:]
   var results = ResultStores()
   var departed = DepartedHosts()
   var leftOut = LeftOutHosts()
@@ -168,10 +170,11 @@ struct FlowTable: Sendable {
       }
       if begun[job]?.isEmpty == true { begun[job] = nil }
     }
-    guard source.countsAsRun, progress.stage != before.stage else { return }
+    guard progress.stage != before.stage else { return }
     let change = progress.stage == .running ? 1 : before.stage == .running ? -1 : 0
-    let count = running[job, default: 0] + change
-    running[job] = count == 0 ? nil : count
+    func changed(_ count: Int) -> Int? { count + change == 0 ? nil : count + change }
+    if source.countsAsRun { running[job] = changed(running[job] ?? 0) }
+    if source.kind != .children { inProgress[job] = changed(inProgress[job] ?? 0) }
   }
 
   // MARK: Finding the next flow

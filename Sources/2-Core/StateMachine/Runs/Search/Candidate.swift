@@ -35,7 +35,7 @@ struct Candidate: Sendable {
   private(set) var queue: String?
   private(set) var approval: ApprovalState.Decision?
   private(set) var isDeadLetter = false
-  private(set) var isRequeued = false
+  private(set) var requeuedAs: RecordID?
   /// Whether a required record is missing, which means that the execution was deleted during the
   /// search.
   private(set) var isGone = false
@@ -106,7 +106,7 @@ struct Candidate: Sendable {
       case .finished?: if let ended = FinishedExecution(record.value) { set(ended) }
       case .creation?: if let new = NewExecutionRecord(job: job, id: id, record.value) { set(new) }
       case .deadLetter?: isDeadLetter = true
-      case .requeued?: isRequeued = true
+      case .requeued?: requeuedAs = RequeueLink.decode(record.value)
       default: break
       }
     }

@@ -177,7 +177,7 @@ struct ExecutionFilter: Sendable {
     if onlyDeadLetters, fails(parts.contains(.deadLetter) ? execution.isDeadLetter : nil) {
       return false
     }
-    if excludesRequeued, fails(parts.contains(.requeueLink) ? !execution.isRequeued : nil) {
+    if excludesRequeued, fails(parts.contains(.requeueLink) ? execution.requeuedAs == nil : nil) {
       return false
     }
     if requiresFailure, execution.state ?? .completed == .completed,

@@ -34,14 +34,15 @@ extension StateMachine {
     } else if !visibility.isLimited {
       list.counts = executionCounts(
         ended: counts.ended, running: counts.running, waiting: counts.waiting)
+      let begun = UInt64(clamping: flows.inProgress.values.reduce(0, +))
+      if begun > 0 { list.counts.append(Count(name: "RUNNING_FLOWS", count: begun)) }
     }
     let ids =
       page.after == 0
       ? 0..<UInt64.max
       : page.isDescending ? 0..<page.after : min(page.after, .max - 1) + 1..<UInt64.max
-    let goal = ExecutionSearch.Goal(maximum: page.size, parts: [.state, .creation]) { [list] in
-      list.finish($0)
-    }
+    let parts: Candidate.Parts = [.state, .creation, .requeueLink]
+    let goal = ExecutionSearch.Goal(maximum: page.size, parts: parts) { [list] in list.finish($0) }
     return plan(filter, among: ids, isDescending: page.isDescending, maximum: page.size).begin(goal)
   }
 

@@ -113,24 +113,4 @@ extension RequestContext {
         orderBy: oldestFirst ? "create_time asc" : ""
       ))
   }
-
-  /// Adds the waiting reasons, which lists omit. It reads one execution for each of up to eight
-  /// combinations of job and queue, and reuses that reason for the others, except for the position
-  /// in the queue.
-  func withReasons(_ executions: [Execution]) async throws -> [Execution] {
-    var (executions, reasons) = (executions, [[String]: Waiting?]())
-    for index in executions.indices where executions[index].state == .pending {
-      let key = [executions[index].job, executions[index].queue]
-      if let known = reasons[key] {
-        executions[index].waiting =
-          known?.reason == .behind
-          ? Waiting(reason: .behind, detail: "other executions are ahead of this one") : known
-      } else if reasons.count < 8 {
-        let one = try await executionIfStored(executions[index].id)
-        executions[index].waiting = one?.waiting
-        reasons.updateValue(one?.waiting, forKey: key)
-      }
-    }
-    return executions
-  }
 }

@@ -20,9 +20,7 @@ enum ExecutionsPage {
     let blocked = FilterText.replacingState(in: listing.filter, with: "state = BLOCKED")
     let flows = HTML.link("\(omitted.of("running flow"))", .executions(where: blocked))
     let omission: HTML = omitted == 0 ? "" : "<p>This page omits \(flows).</p>"
-    var rows = table(
-      try await visit.withReasons(shown), within: query.typed, at: first, changes: .held,
-      visit)
+    var rows = table(shown, within: query.typed, at: first, changes: .held, visit)
     rows.order = (query.isOldestFirst ? "create_time" : "create_time desc", first)
     let possible = BulkAction.allCases.filter { action in
       visit.may(.operator) && action.mayApply(toAnyOf: list, filter: listing.filter)
@@ -143,7 +141,8 @@ enum ExecutionsPage {
       "States",
       ExecutionQuery.views.map { view in
         let sum = counts.filter { view.counts.contains($0.name) }.reduce(0) { $0 + $1.count }
-        let count = ofStatus[view.key] ?? (view.counts.isEmpty ? nil : sum)
+        let flows = counts.first { view.key == "waiting" && $0.name == "RUNNING_FLOWS" }?.count ?? 0
+        let count = ofStatus[view.key] ?? (view.counts.isEmpty ? nil : sum - min(sum, flows))
         let number = rest.isEmpty && !counts.isEmpty ? count?.grouped : nil
         let label: HTML = "\(view.title) \(HTML.muted(.text(number ?? "")))"
         return (label, base.with("state", view.key), asked == Set(FilterText.terms(of: view.term)))

@@ -31,7 +31,7 @@ enum JobPages {
     let stored: ListExecutionsResponse = try await visit.read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(pageSize: 24, filter: scope, omitParts: true))
-    let recent = try await visit.withReasons(Array(stored.executions.prefix(10)))
+    let recent = Array(stored.executions.prefix(10))
     let actions = [
       job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),

@@ -72,8 +72,7 @@ enum QueuePages {
       scope, FilterText.waiting, maximum: 10, oldestFirst: true
     )
     .executions
-    let front = ExecutionsPage.table(
-      try await visit.withReasons(oldest), within: scope, changes: .shown, visit)
+    let front = ExecutionsPage.table(oldest, within: scope, changes: .shown, visit)
     let actions = [
       queue.pause == nil ? pauseButton(queue, visit) : "", own.button("Edit…", link / "edit"),
       own.button("Change priority…", link / "reprioritize"),

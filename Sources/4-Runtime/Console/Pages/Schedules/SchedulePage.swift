@@ -126,7 +126,7 @@ enum SchedulePage {
       backfills = list?.operations.map(\.id) ?? []
     }
     let all =
-      try await visit.withReasons(runs.executions).map(decision)
+      runs.executions.map(decision)
       + (skips?.skips ?? []).map { decision($0, of: schedule, backfills: backfills, visit) }
     return Array(all.sorted { $0.time > $1.time }.prefix(Int(maxPast)))
   }
