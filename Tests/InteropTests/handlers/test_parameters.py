@@ -195,6 +195,17 @@ class Parameters(NodeCase):
         self.assertIn("service must be one of", self.next_run("plain"))
         self.assertEqual(leases("db"), 1)
 
+        # A poll without `last_grant` gets that lease again, unless it has been cancelled.
+        (lease,) = self.api.ok("POST", f"{session}:lease", {})["leases"]
+        self.api.ok("POST", f"/executions/{lease['execution']}:cancel", {})
+        self.assertEqual(self.api.ok("POST", f"{session}:lease", {}).get("leases", []), [])
+
+        # A worker of release 0.4.0 has this feature, but does not validate all values.
+        self.api.ok("POST", f"{session}:close", {})
+        hello |= {"capabilities": {"features": ["parameters"]}}
+        session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
+        self.assertEqual(leases("mail"), 0)
+
     def test_new_keys_warn_about_waiting_executions(self):
         job = {"name": "keyed", "command": "true"}
         self.ctl("module", "apply", self.module([job]))

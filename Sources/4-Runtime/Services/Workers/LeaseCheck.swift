@@ -15,16 +15,16 @@ final class LeaseCheck {
     if isChecking { waiting.append(action) } else { action() }
   }
 
-  /// Returns a sink that fails the attempts with invalid values, and passes the others to `sink`.
+  /// Returns a sink that fails the invalid or cancelled attempts, and passes the others to `sink`.
   /// - Parameter withheld: called instead of a delivery. After a failure, the worker must attach again.
   func guarding(
     _ sink: SessionSink, of session: RecordID, _ call: NodeCall, _ context: ServiceContext,
     withheld: @escaping (Failure?) -> Void
   ) -> SessionSink {
-    // A worker that is still starting declares its features later.
+    // A starting worker declares its features later. One without outputs (0.4.0) validates no items.
     func workerValidates() -> Bool {
       let features = context.node.capabilities(of: session)?.features ?? []
-      return features.contains(WorkerFeature.parameters.rawValue)
+      return [WorkerFeature.parameters, .outputs].allSatisfy { features.contains($0.rawValue) }
     }
     if workerValidates() { return sink }
     func resume(after action: () -> Void) {
@@ -44,7 +44,12 @@ final class LeaseCheck {
         !workerValidates()
       else { return sink.lease(bytes, grant) }
       isChecking = true
-      context.checkOffLoop(bytes: bytes.count, refused: abandon) { (fail: Fail?) in
+      context.checkOffLoop(bytes: bytes.count, refused: abandon) { (invalid: Fail?) in
+        let lease = context.node.leases(of: session).first { $0.number == grant }
+        guard let lease else { return resume { withheld(nil) } }
+        // The worker would start the handler before it reads the cancellation that follows the lease.
+        let cancelled = Fail(execution: lease.execution.text, token: grant, reason: "NOT_STARTED")
+        let fail = lease.cancelling == nil ? invalid : cancelled
         guard let fail else { return resume { sink.lease(bytes, grant) } }
         let header = context.header(.fail, of: call, session: session)
         let command = Command(header, body: FailExecutionRequest(fail: fail).encoded())
