@@ -126,6 +126,9 @@ import Units
 
   @Test func impairedVotersAndStallsFailTheProgressCheck() {
     expect(["/quorum warning", "n3/progress bad"], saying: "check the disk of n3") {
+      $0.members[2].impairment = .stateRead
+    }
+    expect(["/quorum warning", "n3/progress bad"], saying: "if n3 is catching up, wait") {
       $0.members[2].impairment = .stateWrite
     }
     expect(["/quorum bad", "n1/progress bad"], saying: "n1 cannot sync") {

@@ -28,7 +28,10 @@ extension ClusterMember.Impairment {
 
   public func remedy(for node: String) -> String {
     switch self {
-    case .logSync, .stateWrite, .stateRead:
+    case .stateWrite:
+      "if \(node) is catching up, wait for its database to compact the new data; otherwise, "
+        + "check the disk of \(node) (dmesg, iostat -x 1)"
+    case .logSync, .stateRead:
       "check the disk of \(node) (dmesg, iostat -x 1), and replace the node if the disk is failing"
     case .eventLoop: "check the host of \(node) for swapping and CPU starvation (vmstat 1)"
     case .replication: "check the network of \(node) for packet loss and a wrong MTU"
