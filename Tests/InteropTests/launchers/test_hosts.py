@@ -96,6 +96,11 @@ class AddedHosts(unittest.TestCase):
         # An update tests the host without waiting for the next periodic test.
         ctl("host", "update", "web1")
         (TOP / "web1.boot").write_text("second\n")
-        ctl("host", "update", "web1")
+        ctl("queue", "pause", "host-tests")
+        command = PREFIX / "bin/clusterctl", "host", "update", "web1"
+        update = self.cluster.spawn("ctl", *command, environment=self.cluster.client_environment())
+        update.wait_for("the connection test is waiting: queue 'host-tests' is paused")
+        ctl("queue", "resume", "host-tests")
+        self.assertEqual(update.wait(60)[0], 0)
         eventually("the boot job runs", lambda: booted.exists() and booted.read_text(), 60)
         self.assertEqual(booted.read_text(), "second\n")

@@ -54,6 +54,7 @@ struct HostApplier: ParsableArguments {
     async throws
   {
     var (left, errors, progress) = (tests[...], [String](), ContinuousClock.now)
+    var shown = Waiting.Reason.unspecified
     while let test = left.first {
       let host: Host = try await cluster.read(
         Methods.HostService.getHost, GetHostRequest(host: test.host))
@@ -67,6 +68,12 @@ struct HostApplier: ParsableArguments {
         errors.append(
           "the test of host '\(host.name)' has not ended: see execution \(test.execution)")
       } else {
+        if let waiting = try? await cluster.execution(test.execution).waiting,
+          [.held, .frozen, .queuePaused].contains(waiting.reason), shown != waiting.reason
+        {
+          shown = waiting.reason
+          Terminal.printError("the connection test is waiting: \(waiting.detail)")
+        }
         try await Task.sleep(for: .milliseconds(100))
         continue
       }

@@ -69,10 +69,8 @@ struct HostDrain: ClusterCommand {
         let seen: Host = try await cluster.read(
           Methods.HostService.getHost, GetHostRequest(host: host),
           timeout: min(cluster.timeout, .seconds(3)))
-        if seen.work != shown {
-          for work in seen.work where !own.contains(work.execution) {
-            Terminal.printError("waiting for \(HostText.line(work, now: now))")
-          }
+        for work in seen.work where !own.contains(work.execution) && !shown.contains(work) {
+          Terminal.printError("waiting for \(HostText.line(work, now: now))")
         }
         (answered, shown) = (now, seen.work)
         if try Self.isSafe(seen, own: own, isLate: isLate, at: now, unhindered: &unhindered) {
