@@ -105,6 +105,23 @@ import Units
     #expect(node.dispatch([session]).map(\.execution) == [id])
   }
 
+  @Test(arguments: [false, true])
+  func goodbyeReturnsOnlyTheLeasesThatNeverArrived(isStream: Bool) throws {
+    var node = SingleNode()
+    _ = node.job("pay") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
+    let (received, session) = try start(&node, "pay")
+    let first = node.dispatch([session])
+    _ = node.enqueue("pay")
+    let unreceived = node.dispatch([session]).map(\.execution)
+    try #require(first.count == 1 && unreceived.count == 1)
+    let request = CloseSessionRequest(session: session.text, lastGrant: first[0].token.rawValue)
+    node.send(.closeSession, request, session: isStream ? session : .none)
+    #expect(node.finished(received)?.reason == "ATTEMPT_LOST")
+    let again = node.dispatch([node.session("other")])
+    #expect(again.map(\.execution) == (isStream ? unreceived : []))
+    try node.expectSameAfterRestart()
+  }
+
   @Test func reportedFailureIsStillRetried() throws {
     var node = SingleNode()
     _ = node.job("pay") { $0.retry = RetryPolicy(retries: 1, onLost: .fail) }

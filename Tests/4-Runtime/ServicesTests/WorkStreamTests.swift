@@ -71,6 +71,24 @@ import Units
     try await cluster.stop()
   }
 
+  @Test(arguments: [false, true])
+  func goodbyeHandsBackASentLeaseOnlyIfTheWorkerDeniesReceivingIt(denies: Bool) async throws {
+    let cluster = try await ServiceCluster.start()
+    try await cluster.keepSilentSessions()
+    try await ServicesTests.job(cluster)
+    let (stream, _) = try await WorkStreamTests.open(cluster, 0)
+    try await stream.send(WorkStreamTests.credit(1))
+    let id = try await WorkStreamTests.enqueue(cluster)
+    let grant = try await WorkStreamTests.lease(stream).grant
+    try await stream.send(
+      WorkRequest(lastGrant: denies ? grant - 1 : 0, message: .goodbye(.init())))
+    _ = try await stream.waitForEnd()
+    let execution: Execution = try await cluster.ask(
+      0, Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    #expect(execution.attempts.map(\.reason) == [denies ? "NOT_STARTED" : ""])
+    try await cluster.stop()
+  }
+
   @Test("a lease continues at the new leader with the same token and attempt, and completes there")
   func leaderChange() async throws {
     let cluster = try await ServiceCluster.start()

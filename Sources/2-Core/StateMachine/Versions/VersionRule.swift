@@ -331,6 +331,8 @@ public struct VersionRule: Sendable {
   public static let listsInEvents = VersionRule(since: .v11)
   /// A rejected report never repeats its handler, and a lease that is dropped again counts as lost.
   public static let rejectedReports = VersionRule(since: .v11)
+  /// The leases that a worker had not received when it said goodbye count as not started.
+  public static let unreceivedLeases = VersionRule(since: .v11)
   /// A refused command does not use up its idempotency key.
   public static let refusalsAreNotStored = VersionRule(since: .v11)
   /// Readers get time to extend their deliveries after an outage.

@@ -24,6 +24,8 @@ final class WorkStream {
   /// the leader's batches one worker can fill.
   private var unanswered = 0
   private var lastCredit: (count: Int, grant: UInt64) = (0, 0)
+  /// The worker cannot have received a later grant. It is never 0, which would mean unknown.
+  private var lastSentGrant: UInt64 = 1
 
   static let unansweredLimit = 4_096
   static let creditLimit: UInt32 = 65_536
@@ -162,10 +164,10 @@ final class WorkStream {
     case .extend(let extend):
       submit(.extendLease, ExtendLeaseRequest(extend: extend).encoded(), request.sequence, session)
     case .goodbye(let goodbye):
-      let request = CloseSessionRequest(returned: goodbye.returned, reason: goodbye.reason)
+      let lastGrant = request.lastGrant > 0 ? request.lastGrant : lastSentGrant
+      let closing = CloseSessionRequest(lastGrant: lastGrant, reason: goodbye.reason)
       let header = context.header(.closeSession, of: call, session: session)
-      let command = Command(header, body: request.encoded())
-      node.submit(command, for: nil) { [self] answer in
+      node.submit(Command(header, body: closing.encoded()), for: nil) { [self] answer in
         if case .failure(let failure) = answer.result { finish(failure) } else { finish(.ok) }
       }
     }
@@ -250,15 +252,10 @@ final class WorkStream {
     // open.
     node.query(Query(.barrier, []), for: nil) { [self] answer in
       guard !isOver else { return }
-      switch answer.result {
-      case .failure(let failure): finish(failure)
-      case .success:
-        guard node.hasSession(known) else { return open(hello) }
-        do throws(Failure) { try context.checkOwner(of: known, call) } catch {
-          return finish(error)
-        }
-        attach(known, hello)
-      }
+      if case .failure(let failure) = answer.result { return finish(failure) }
+      guard node.hasSession(known) else { return open(hello) }
+      do throws(Failure) { try context.checkOwner(of: known, call) } catch { return finish(error) }
+      attach(known, hello)
     }
   }
 
@@ -290,6 +287,7 @@ final class WorkStream {
     isAnsweringHello = false
     let welcome = node.welcome(to: id, hello)
     let held = Set(welcome.stillHeld.map(\.token))
+    lastSentGrant = max(lastSentGrant, hello.lastGrant, held.max() ?? 0)
     let cancels = node.cancelMessages(for: id, held: hello.held).filter { held.contains($0.token) }
     let checked = LeaseCheck().guarding(sink, of: id, call, context) { [self] failure in
       if let failure { return finish(Failure(.unavailable, failure.reason, failure.message)) }
@@ -307,13 +305,14 @@ final class WorkStream {
 
   private var sink: SessionSink {
     SessionSink(
-      lease: { [self] lease, _ in
+      lease: { [self] lease, grant in
         guard !isOver else { return }
         // The stream may have attached to another principal's session before access control was
         // enabled.
         if let session, node.isForeign(session, to: call) {
           return finish(Refusal.foreignSession.clientFailure)
         }
+        lastSentGrant = max(lastSentGrant, grant)
         // The lease is already encoded, so it becomes field 1 of the response unchanged.
         call.send(WorkStream.wrap(node.traced(lease: lease, for: call)))
       },

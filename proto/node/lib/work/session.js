@@ -55,6 +55,10 @@ class Session {
     return { hello: { ...this.description, session: this.#id, lastGrant: this.#lastGrant, held: this.#held() } };
   }
 
+  goodbye() {
+    return { lastGrant: this.#lastGrant, goodbye: { reason: "drained" } };
+  }
+
   /** Returns the next message to send, if any. @param {number} now @returns {api.WorkRequestInput | undefined} */
   next(now) {
     if (!this.isOpen) return undefined;

@@ -78,7 +78,7 @@ async function keepTime() {
   if (unconfirmed > 0) caller.warn(`the cluster has not confirmed ${results}`);
   if (!session.isOpen) return;
   // The cluster ends the stream when it has closed the session.
-  call?.send(encode("WorkRequest", { goodbye: { reason: "drained" } }));
+  call?.send(encode("WorkRequest", session.goodbye()));
   await sleep(GOODBYE_SECONDS);
 }
 

@@ -197,7 +197,7 @@ class Loop:
         if self._is_leaving:
             # The cluster ends the stream when it has closed the session.
             self._has_left = True
-            requests.append(api.WorkRequest(goodbye={"reason": "drained"}))
+            requests.append(self._session.goodbye())
         return [request.SerializeToString() for request in requests]
 
     def _wake(self) -> None:

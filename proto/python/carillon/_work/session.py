@@ -84,6 +84,9 @@ class Session:
         request.hello.held.extend(self._held())
         return request
 
+    def goodbye(self) -> api.WorkRequest:
+        return api.WorkRequest(last_grant=self._last_grant, goodbye={"reason": "drained"})
+
     def messages(self, now: float) -> list[api.WorkRequest]:
         """Returns the next messages for a writable stream. One credit message covers all freed slots."""
         requests, size = [], 0

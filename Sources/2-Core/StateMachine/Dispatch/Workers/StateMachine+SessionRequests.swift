@@ -91,8 +91,11 @@ extension StateMachine {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
+        // Only a stream's command has a reliable `last_grant`, because the leader sets it.
+        let isGoodbye = version.follows(.unreceivedLeases) && command.item.session != .none
         closeSession(
-          at: index, reason: version.follows(.workerNotes) ? request.reason : "", &output)
+          at: index, reason: version.follows(.workerNotes) ? request.reason : "",
+          lastGrant: isGoodbye && request.lastGrant > 0 ? request.lastGrant : .max, &output)
       }
     }
     return answer(output) { Empty().encoded() }

@@ -23,9 +23,14 @@ extension StateMachine {
   }
 
   /// Closes a session. Its executions return to the queue, and their attempts do not count.
-  mutating func closeSession(at index: Int, reason: String, _ output: inout ApplyOutput) {
+  /// - Parameter lastGrant: the last grant that the worker may have received.
+  mutating func closeSession(
+    at index: Int, reason: String, lastGrant: UInt64, _ output: inout ApplyOutput
+  ) {
     let details = AttemptDetails(nil, reason: reason)
-    endSession(at: index, .interrupted, "worker.disconnected", details: details, &output)
+    endSession(
+      at: index, .interrupted, "worker.disconnected", details: details, lastGrant: lastGrant,
+      &output)
   }
 
   /// Ends the session of a crashed worker, after its successor has shown that none of the worker's
@@ -64,7 +69,8 @@ extension StateMachine {
   private mutating func endSession(
     at index: Int, _ outcome: AttemptOutcome, overdue: TimeSpan? = nil,
     keeping tokens: Set<UInt64> = [], _ event: String,
-    details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
+    details: AttemptDetails = AttemptDetails(), lastGrant: UInt64 = .max,
+    _ output: inout ApplyOutput
   ) {
     let session = sessions[index]
     var isKept = false
@@ -90,6 +96,9 @@ extension StateMachine {
         endWithUnknownOutcome(slot, attempt, &output)
       } else if outcome == .lost {
         endLost(slot, attempt, waits: false, isShared: session.leases.count > 1, &output)
+      } else if executions[slot].token.rawValue > lastGrant {
+        let unstarted = record(of: slot, outcome, details: .init(nil, reason: "NOT_STARTED"))
+        endInterrupted(slot, unstarted, &output)
       } else if !failIfNotRepeatable(slot, attempt, &output) {
         output.insert(Keys.attempt(id, attempt.number), attempt.encoded())
         returnToQueue(slot, notBefore: time, &output)
