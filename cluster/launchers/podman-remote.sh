@@ -60,6 +60,7 @@ read_status() { for file in "$folder"/status-*; do [ -e "$file" ] && status=${fi
 await_command() {
   read -r monitor <$folder/monitor
   while ! read_status && kill -0 "$monitor"; do
+    send_outputs
     sleep 1 &
     read_status || wait $!
     kill -KILL $! && wait $!
@@ -86,6 +87,7 @@ run() {
   guard=$!
   start_monitor
   await_command
+  send_outputs
   settle
   ! is_out_of_memory || record out_of_memory
   report_end "$status" "$state"

@@ -32,13 +32,14 @@ end_line() { [[ $stream == 1 || $last_byte == $'\n' ]] || echo; }
 # receive STREAM: copies standard input without its records, up to the record `end`.
 receive() {
   local stream=$1 mark=$'\036'"record-$CARILLON_LAUNCH_ID " text='' last_byte=$'\n' chunk part held reads=0
+  local -A pending=([progress]='' [outputs]='')
   trap '' TERM
   while read_chunk; do
     text+=$chunk
     while [[ $text == *"$mark"* ]]; do
       part=${text%%"$mark"*}
       log_bytes ${#part}
-      [[ $text == *$'\n'* || ${#text} -gt 100 ]] || continue 2
+      [[ $text == *$'\n'* || ${#text} -gt 1000 ]] || continue 2
       take_record
     done
     # The next chunk may complete a mark.
@@ -52,8 +53,27 @@ receive() {
   end_line
 }
 
+# take_live KIND SIGN TEXT: handles a piece of a line (+), its last piece (.), or the beginning (<) or the
+# end (>) of a new version of the outputs.
+take_live() {
+  pending[$1]+=$3
+  case $1$2 in
+    *+) return ;;
+    outputs.) pending[$1]+=$'\n' && return ;;
+    progress.) printf '%b\n' "${pending[$1]}" >&4 ;;
+    'outputs>') printf %b "${pending[$1]}" >"${CARILLON_OUTPUT:-/dev/null}" ;;
+  esac
+  pending[$1]=''
+}
+
 # Handles the record at the beginning of `text`. Does not return if a faster program can copy the rest.
 take_record() {
+  local live=$'live-(progress|outputs) (.)([^\n]*)\n'
+  if [[ ${text:0:1000} =~ ^"$mark"$live ]]; then
+    text=${text:${#BASH_REMATCH[0]}}
+    take_live "${BASH_REMATCH[@]:1}"
+    return
+  fi
   [[ $text =~ ^"$mark"(probe|ready|started)\ ([12]?)$'\n' ]] || receive_last_records
   : >"${BASH_REMATCH[1]}-$stream"
   text=${text:${#BASH_REMATCH[0]}}

@@ -6,11 +6,40 @@
 # record KIND [TEXT]: sends a marked line to the launcher. Descriptor 8 is the stream for records.
 record() { printf '\036record-%s %s %s\n' "$id" "$1" "${2:-}" >&8; }
 
+# record_lines KIND: sends each line of standard input. Nothing else may write to the stream meanwhile.
+record_lines() { while IFS= read -r line || [ -n "$line" ]; do record "$1" "$line"; done; }
+
+# record_live KIND LINE: sends a line while the command is running. Only a short write is atomic, so a long
+# line travels in pieces, which the command's output cannot split.
+record_live() {
+  rest=$2 piece='????????????????????????????????'
+  piece=$piece$piece$piece$piece
+  # shellcheck disable=SC2295  # $piece is a pattern.
+  while after=${rest#$piece} && [ "$after" != "$rest" ]; do
+    record "live-$1" "+${rest%"$after"}" || return
+    rest=$after
+  done
+  record "live-$1" ".$rest"
+}
+
+# Sends the complete lines of a step's outputs if they have changed. A cleanup step needs them even if the
+# command is killed or the connection is lost. A worker accepts 4 KiB.
+send_outputs() {
+  [ -s "$folder/outputs" ] || return 0
+  set --
+  size=0
+  while IFS= read -r line && [ $((size += ${#line} + 1)) -le 4096 ]; do
+    set -- "$@" "$line"
+  done <"$folder/outputs"
+  [ "$*" != "${sent_outputs:-}" ] && record live-outputs '<' || return 0
+  for line; do record_live outputs "$line" || return; done
+  record live-outputs '>' && sent_outputs=$*
+}
+
 # report_end STATUS clean|kept|left
 report_end() {
   for kind in result events outputs; do
-    [ -f "$folder/$kind" ] || continue
-    while IFS= read -r line || [ -n "$line" ]; do record $kind "$line"; done <"$folder/$kind"
+    [ ! -f "$folder/$kind" ] || record_lines $kind <"$folder/$kind"
   done
   record end "$1 $2"
 }

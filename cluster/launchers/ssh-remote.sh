@@ -1,5 +1,6 @@
 # shellcheck shell=sh disable=SC2016,SC2154
-# The part of the ssh launcher that runs on the remote host, after remote.sh and ssh-processes.sh.
+# The part of the ssh launcher that runs on the remote host, after remote.sh, ssh-processes.sh and
+# ssh-reports.sh.
 
 # sudo clears TMPDIR, so the login's value arrives as an argument.
 for base in "${1:-${TMPDIR:-/dev/shm}}" /dev/shm /tmp; do [ ! -w "$base" ] || break; done
@@ -71,7 +72,7 @@ guard() {
 # Copies the command's output to the connection. Kept processes must neither hold the connection open nor
 # die of SIGPIPE, so their output is discarded after a mark.
 relay() {
-  exec 3<&0 7>&- 8>&-
+  exec 3<&0 4>&- 5>&- 6>&- 7>&- 8>&-
   [ "$background" = keep ] || exec cat
   while IFS= read -r line && [ "$line" = "${line%"kept-$id"}" ]; do printf '%s\n' "$line"; done
   printf %s "${line%"kept-$id"}"
@@ -81,7 +82,7 @@ relay() {
 # Runs the command in a new session. Nothing is written to the pipe `witness`: the command's processes only
 # inherit it.
 start_command() (
-  exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 7>&- 8>&-
+  exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 4>&- 5>&- 6>&- 7>&- 8>&-
   # `stop` sees the open pipes from now on.
   ! has_stop_mark -d || exit
   exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
@@ -93,7 +94,7 @@ prepare() {
   check_host || return
   ! has_stop_mark -d || { echo "the attempt has already been stopped" >&2; return 1; }
   mkdir -m 700 "$folder" || return
-  printf '%s\n' "$1" >"$folder/start" && mkfifo "$folder/stdout" "$folder/stderr" "$folder/witness" && return
+  printf '%s\n' "$1" >"$folder/start" && (cd "$folder" && mkfifo stdout stderr witness result events) && return
   rm -rf "$folder"
   return 1
 }
@@ -108,7 +109,8 @@ run() {
   enter_audit_session
   ! hides_processes || record_scope
   trap : PIPE HUP
-  (exec >/dev/null 7>&- 8>&- && guard) &
+  open_reports
+  (exec >/dev/null 4>&- 5>&- 6>&- 7>&- 8>&- && guard) &
   guard=$!
   (exec <"$folder/stdout" && relay) &
   relays=$!
@@ -123,7 +125,7 @@ run() {
   if [ "$state" = left ] || is_stopped; then kill $relays; else wait $relays; fi
   kill $guard
   # The status of a command that `stop` has killed says nothing about the job.
-  if is_stopped; then stop >/dev/null; return 69; fi
+  if ! close_reports || is_stopped; then stop >/dev/null; return 69; fi
   report_end $status "$state"
   [ "$state" = left ] || rm -rf "$folder"
 }

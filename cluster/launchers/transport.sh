@@ -131,7 +131,7 @@ read_records() {
   end_status=${BASH_REMATCH[1]} end_state=${BASH_REMATCH[2]}
   ! has_record result || sed -n 's/^result //p' records >&3
   sed -n 's/^events //p' records >&4
-  [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >>"$CARILLON_OUTPUT"
+  [ -z "${CARILLON_OUTPUT:-}" ] || sed -n 's/^outputs //p' records >"$CARILLON_OUTPUT"
 }
 
 # Waits for the client's last output, and sets `status` to its exit status.

@@ -53,6 +53,18 @@ class Commands:
         eventually("the output", lambda: (call.read("out"), call.read("err")) == expected)
         call.signal(signal.SIGTERM).expect(143)
 
+    def test_progress_and_outputs_arrive_while_the_command_runs(self):
+        text = "é\\n %s" * 60
+        progress = {"message": text, "progress": 5}
+        command = r"""printf a >&2; printf '%s\n' "$LINE" >&4; printf b >&2
+            printf 'a=%s\nincomplete=' "$TEXT" >$CARILLON_OUTPUT; exec SLEEP"""
+        call = self.attempt(command, VAR_TEXT=text, VAR_LINE=json.dumps(progress)).run()
+        expected = json.dumps(progress) + "\n", f"a={text}\n", "ab"
+        names = "lines", "outputs", "err"
+        eventually("the reports", lambda: tuple(map(call.read, names)) == expected)
+        call.signal(signal.SIGTERM).expect(143)
+        self.assertEqual(call.read("outputs"), f"a={text}\nincomplete=\n")
+
     def test_missing_directory_or_interpreter_is_not_an_exit_code(self):
         self.attempt("true", DIRECTORY="/absent").run().expect(
             2, "not_started", "directory '/absent'"
@@ -134,6 +146,17 @@ class SSH(Commands, unittest.TestCase):
         for server in plain, pam, by_hand, busybox, hidden:
             call = ssh("echo 1 >&3", server).run().expect()
             self.assertEqual((call.result, call.log, call.is_clean), ("1\n", "", True))
+
+    def test_reports_survive_reopened_descriptors_and_a_cleared_directory(self):
+        command = """printf '[1,' >/dev/fd/3; printf '2]' >/dev/fd/3; echo a=b >$CARILLON_OUTPUT
+            echo '{"name": "a", "payload": {"progress": 1}}' >/dev/fd/4
+            for n in $(seq 100); do printf '{"progress": %s}\\n' $n >/dev/fd/4; done
+            rm -r /dev/shm/carillon-$CARILLON_LAUNCHED"""
+        report = {"name": "a", "payload": {"progress": 1}, "progress": 100}
+        for server in plain, busybox:
+            call = ssh(command, server).run().expect()
+            found = call.result, call.report, call.read("outputs")
+            self.assertEqual(found, ("[1,2]\n", report, "a=b\n"))
 
     def test_login_can_merge_standard_error_into_standard_output(self):
         server = SSHServer('ForceCommand=sh -c "$SSH_ORIGINAL_COMMAND" 2>&1')
