@@ -20,6 +20,12 @@ import Testing
     #expect(hint.map { text.contains($0) } ?? (text == line))
   }
 
+  @Test func aLaunchedCommandGetsNoAdviceAboutTheWorkersUsers() {
+    let ended = HandlerExit(attempt: 1, reason: .exited, exitCode: 1, signal: 0)
+    let line = "sudo: a password is required"
+    #expect(HostHint.explain(line, ended, isLaunched: true) == line)
+  }
+
   /// Each line has the hint in a sandbox, and the one outside.
   @Test(
     arguments: [

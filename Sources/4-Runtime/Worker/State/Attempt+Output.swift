@@ -72,7 +72,8 @@ extension WorkerState.Attempt {
     failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
     failure.signal = ended.signal
     let lastLine = HostHint.explain(
-      handlerReport.error ?? log.errorSummary, ended, in: surroundings)
+      handlerReport.error ?? log.errorSummary, ended, in: surroundings, isLaunched: grant.isLaunched
+    )
     func fail(_ outcome: Outcome, _ error: String, _ reason: String) -> EndReport.Failure {
       failure.outcome = outcome
       failure.error = error

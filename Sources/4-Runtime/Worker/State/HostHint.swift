@@ -60,13 +60,16 @@ enum HostHint {
   /// Returns the error message to show: `lastLine` (the last line of standard error), followed by a
   /// hint if one applies. Returns nil if there is neither.
   static func explain(
-    _ lastLine: String, _ ended: HandlerExit, in surroundings: Surroundings = Surroundings()
+    _ lastLine: String, _ ended: HandlerExit, in surroundings: Surroundings = Surroundings(),
+    isLaunched: Bool = false
   ) -> String? {
     if lastLine.isEmpty, !ended.exceededFileSize { return nil }
     var hint: String?
     // These are the C library's message for EFBIG, and the error messages of sudo, su and ssh.
     if ended.exceededFileSize || lastLine.contains("File too large") {
       hint = fileSize
+    } else if isLaunched, lastLine.hasPrefix("sudo: ") || lastLine.hasPrefix("su: ") {
+      hint = nil  // The job's user applies to the launcher, and not to its command.
     } else if lastLine.hasPrefix("sudo: ") || lastLine.hasPrefix("su: ")
       || lastLine.contains("no new privileges")
     {
