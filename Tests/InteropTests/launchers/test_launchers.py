@@ -200,14 +200,16 @@ class Podman(Commands, Case):
         first.asleep()
         second = Run("trap '' TERM; SLEEP", *flags, "--kill-grace", "100ms")
         second.asleep()
-        # The first attempt takes podman's helper with it.
+        (helper,) = Path("/tmp").glob(f"*-{servers.USERS['worker']}/libpod/tmp/pause.pid")
+        helper_pid = int(helper.read_text())
         first.cancel()
         self.assertTrue(second.sleepers())
         second.cancel()
         self.assert_gone(second)
         last = Run("true", *flags)
         last.end("COMPLETED")
-        self.assertNotIn("that was left running", last.log())
+        self.assertNotIn("left running", last.log())
+        self.assertTrue(servers.command_lines().get(helper_pid))
 
     def test_confined_worker_names_the_setting_that_podman_needs(self):
         self.addCleanup(start_worker("worker", "confined").stop)

@@ -35,7 +35,9 @@ extension WorkerLoop {
       switch result {
       case .success(let values):
         plan.secrets = values
-        self?.fetchResults(plan, scratch)
+        self?.checks.startHelper(for: plan.launch) { [weak self, plan] in
+          self?.fetchResults(plan, scratch)
+        }
       case .failure(let refusal): self?.prepared(grant.token, .failure(refusal))
       }
     }

@@ -26,6 +26,7 @@ public final class WorkerLoop {
   let requests: AttemptRequests
   private let recovery: CrashRecovery
   let stops: LauncherStops
+  let checks: LauncherChecks
   let handlersDirectory: HandlersDirectoryReader
   let functionLaunchers: LauncherStore
   /// The time from which a Python function causes the next check for a new interpreter.
@@ -93,7 +94,7 @@ public final class WorkerLoop {
     stops = LauncherStops(
       options, supervisor: supervisor, channel: channel, pool: pool, eventLoop: eventLoop,
       logger: logger)
-    let checks = LauncherChecks(options, processes: stops.processes, logger: logger)
+    checks = LauncherChecks(options, processes: stops.processes, logger: logger)
     capabilities = CapabilityWatch(options, checks: checks, eventLoop: eventLoop)
     recovery = CrashRecovery(
       options, unstoppedTokens: stops.inheritedTokens, channel: channel, pool: pool,

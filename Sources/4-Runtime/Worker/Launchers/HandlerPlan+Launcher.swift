@@ -54,6 +54,9 @@ extension HandlerPlan {
     // Rootless podman leaves a process that holds the namespaces which all its containers share.
     start.keepsBackground = call.verb != .run && start.isUnconfined
     let header = options.launchers.header(of: launch.launcher)
+    if call.verb == .check, start.user != nil, start.sandbox == nil, header?.hasHelper == true {
+      start.keepsBackground = true
+    }
     if call.verb == .run, header?.supports("stop-on-host") == true {
       // A container consists of local processes.
       start.keepsBackground = launch.keepBackground

@@ -13,6 +13,7 @@ final class LauncherChecks {
   private var nextTimes: [String: Monotonic] = [:]
   /// The error of each launcher's last check, which is empty after a success.
   private var errors: [String: String] = [:]
+  private var launchersWithHelper: Set<String> = []
   var onChange: (() -> Void)?
 
   /// Blocks while it looks up the worker's user.
@@ -24,6 +25,7 @@ final class LauncherChecks {
   /// Whether the worker should offer the launcher. Starts a check if one is due.
   func works(_ launcher: LauncherHeader) -> Bool {
     guard launcher.supports("check") else { return true }
+    if launcher.hasHelper { launchersWithHelper.insert(launcher.name) }
     if BootClock.now >= nextTimes[launcher.name, default: .zero] {
       nextTimes[launcher.name] = .distantFuture
       check(launcher.name, as: users)
@@ -31,11 +33,23 @@ final class LauncherChecks {
     return errors[launcher.name] == ""
   }
 
-  private func check(_ name: String, as users: ArraySlice<String>) {
-    let lease = Lease(launch: Launch(command: "true", user: users.first ?? "", launcher: name))
+  /// Checks the launcher as the job's user, because a helper that `run` started would be killed with
+  /// its attempt. The result is ignored, because `run` reports a broken engine itself.
+  func startHelper(for launch: Launch, then next: @escaping () -> Void) {
+    guard launchersWithHelper.contains(launch.launcher), !launch.user.isEmpty, HostFiles.isRoot
+    else { return next() }
+    processes.run(checkPlan(launch.launcher, as: launch.user)) { _ in next() }
+  }
+
+  private func checkPlan(_ name: String, as user: String) -> HandlerPlan {
+    let lease = Lease(launch: Launch(command: "true", user: user, launcher: name))
     var plan = HandlerPlan(lease: lease, grant: Grant(lease), options: options, deadline: .zero)
     plan.launcherCall = LauncherCall(verb: .check)
-    processes.run(plan) { [weak self] error in
+    return plan
+  }
+
+  private func check(_ name: String, as users: ArraySlice<String>) {
+    processes.run(checkPlan(name, as: users.first ?? "")) { [weak self] error in
       guard let self else { return }
       if error != nil, users.count > 1 { return check(name, as: users.dropFirst()) }
       nextTimes[name] = BootClock.now + .minutes(1)

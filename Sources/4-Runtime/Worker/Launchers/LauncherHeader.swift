@@ -27,6 +27,9 @@ struct LauncherHeader: Sendable {
 
   func supports(_ word: String) -> Bool { self["supports"].joined().contains(word) }
 
+  /// Whether the launcher's engine creates its own namespaces, and leaves a process that holds them.
+  var hasHelper: Bool { self["requires"].joined().contains { $0.hasSuffix(":unconfined") } }
+
   /// The worker's features that describe this launcher to the cluster.
   var traits: [String] {
     var words = ["background", "stop-anywhere", "stop-on-host"].filter(supports)
