@@ -5,12 +5,10 @@ const { isGeneratorFunction } = require("node:util").types;
 const threads = require("node:worker_threads");
 const { Caller } = require("./cluster/caller");
 const { CarillonError } = require("./errors");
+const { Hook } = require("./hook");
 const { quoted } = require("./text");
 const { now, toSeconds } = require("./time");
 
-const LATE_NEXT = "a hook called next() after its work was reported as a success: await the call in the hook";
-/** How long a hook that has returned nothing may take to call `next`, as in a transaction that it did not await. */
-const LATE_NEXT_SECONDS = 2;
 const SIGNALS = ["SIGINT", "SIGTERM"];
 /** A signal to a process group arrives twice if a wrapper, such as `npm start`, also forwards it. */
 const ECHO_SECONDS = 1;
@@ -23,10 +21,8 @@ const ECHO_SECONDS = 1;
 class Service extends EventEmitter {
   /** @type {Map<string, (input: Input) => unknown>} */
   #handlers = new Map();
-  /** @type {((input: Input, next: () => Promise<unknown>) => unknown)[]} */
+  /** @type {Hook<Input>[]} */
   #hooks = [];
-  /** The indexes of the hooks that skip handlers on purpose, so that only their first skip is delayed. */
-  #skippingHooks = new Set();
   /** @type {Caller | undefined} */
   #caller;
   /** @type {Map<string, AbortController>} */
@@ -61,7 +57,7 @@ class Service extends EventEmitter {
 
   /** @param {(input: Input, next: () => Promise<unknown>) => unknown} hook */
   around(hook) {
-    this.#hooks.push(hook);
+    this.#hooks.push(new Hook(hook, (text) => this.#caller?.warn(text)));
     return this;
   }
 
@@ -100,44 +96,26 @@ class Service extends EventEmitter {
   }
 
   /**
-   * Calls a handler inside the hooks. A hook can replace the result or the error, but cannot drop either.
+   * Calls a handler inside the hooks.
    * @protected
    * @param {string} name
    * @param {Input} input
-   * @param {AbortSignal} [discarded] Aborted if the result no longer counts. The hooks then see an error.
-   * @returns {Promise<unknown>}
+   * @param {AbortSignal} signal
+   * @param {number} timeout The seconds after which the signal is aborted.
+   * @param {(result: unknown) => void} check Throws if the result does not count. The hooks then see the error.
    */
-  async invoke(name, input, discarded, depth = 0) {
-    if (depth < this.#hooks.length) {
-      /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
-      let call;
-      let onCall = () => {};
-      const replacement = await this.#hooks[depth](input, () => {
-        onCall();
-        call = this.invoke(name, input, discarded, depth + 1);
-        call.catch(() => {}); // A rejection that the hook does not await must not end the process.
-        return call;
-      });
-      if (!call && replacement === undefined && !this.#skippingHooks.has(depth)) {
-        await new Promise((resolve) => {
-          const timer = setTimeout(() => resolve(this.#skippingHooks.add(depth)), LATE_NEXT_SECONDS * 1000);
-          onCall = () => resolve(clearTimeout(timer));
-        });
-      }
-      if (!call) {
-        onCall = () => {
-          this.#skippingHooks.delete(depth);
-          this.#caller?.warn(LATE_NEXT);
-        };
-      }
-      const result = await call;
-      return replacement === undefined ? result : replacement;
-    }
-    const handler = this.#handlers.get(name);
-    if (!handler) throw new Error(`this worker has no handler '${name}'`);
-    const result = await handler(input);
-    discarded?.throwIfAborted();
-    return result;
+  invoke(name, input, signal, timeout, check) {
+    const deadline = now() + timeout;
+    /** @param {number} depth @returns {Promise<unknown>} */
+    const enter = async (depth) => {
+      if (depth < this.#hooks.length) return this.#hooks[depth].run(input, () => enter(depth + 1), signal, deadline);
+      const handler = this.#handlers.get(name);
+      if (!handler) throw new Error(`this worker has no handler '${name}'`);
+      const result = await handler(input);
+      check(result);
+      return result;
+    };
+    return enter(0);
   }
 
   /**
@@ -152,6 +130,9 @@ class Service extends EventEmitter {
     if (this.#handlers.size === 0) throw new Error("there are no handlers: add one with handler(name, function)");
     const { concurrency, drainTime, handleSignals, onWarning, connection } = this.#settings;
     const caller = (this.#caller = new Caller({ ...connection, onWarning }));
+    for (const [name, { length }] of this.#handlers) {
+      if (length > 1) caller.warn(`the handler '${name}' gets only one argument, and no callback: return a promise`);
+    }
     const workerData = { ...data, connection, concurrency, drainTime, names: [...this.#handlers.keys()] };
     // The program's preloaded modules and loaders must not run a second time.
     const env = { ...process.env, NODE_OPTIONS: "" };
@@ -181,4 +162,20 @@ class Service extends EventEmitter {
   }
 }
 
-module.exports = { Service };
+/**
+ * Adds the property `signal` to a handler's argument. A handler that has read it may return with unfinished work.
+ * @template {object} T
+ * @param {T} input @param {AbortSignal} signal @param {() => void} onRead
+ */
+const withSignal = (input, signal, onRead) => ({
+  ...input,
+  get signal() {
+    onRead();
+    return signal;
+  },
+  set signal(value) {
+    signal = value;
+  },
+});
+
+module.exports = { Service, withSignal };

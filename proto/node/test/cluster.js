@@ -99,17 +99,6 @@ test("a hook loses neither the handler's result nor its error", async (t) => {
   }
 });
 
-test("a hook can skip a handler, and causes a warning if it runs the handler later", async (t) => {
-  let late;
-  const warnings = [];
-  await client.applyJob("skipped", { retries: 0 });
-  const worker = start(t, new Worker({ handlers: { skipped: () => 7 }, onWarning: (text) => warnings.push(text) }));
-  worker.around((_, next) => void (late = next));
-  assert.equal(await run("skipped", {}), undefined);
-  assert.equal(await late(), 7);
-  assert.match(warnings.join(), /await the call/);
-});
-
 test("a generator is not a valid handler", () => {
   assert.throws(() => new ConsumerRunner({ handlers: { *audit() {} } }), /is a generator/);
 });
@@ -217,6 +206,26 @@ test("a runner acknowledges, rejects, and hands back what a stop interrupts", as
   assert.deepEqual(seen, ["again 1", "again 2", "never 1", "last 1", "last 1"]);
   assert.equal((await client.call("GetConsumer", { consumer: "orders" })).deadLetters, 1);
   await assert.rejects(new ConsumerRunner({ handlers: { missing() {} } }).run(), { code: "NOT_FOUND" });
+});
+
+test("a runner acknowledges finished work, but neither an early return nor a generator", async () => {
+  for (const [name, acknowledged, handler] of [
+    ["finished", 1, () => new Promise((resolve) => setTimeout(resolve, 300))],
+    ["early", 0, ({ signal }) => once(signal, "abort")],
+    ["wrapped", 0, () => (function* () {})()],
+  ]) {
+    await client.applyConsumer(name, name);
+    await client.publish(name);
+    const runner = new ConsumerRunner({ onWarning() {} });
+    await runner.handler(name, (delivery) => runner.stop(0) && handler(delivery)).run();
+    assert.equal((await client.call("GetConsumer", { consumer: name })).acknowledged, acknowledged, name);
+  }
+});
+
+test("a handler that expects a callback causes a warning", (t) => {
+  const warnings = [];
+  start(t, new Worker({ handlers: { old: (_, done) => done() }, onWarning: (text) => warnings.push(text) }));
+  assert.match(warnings.join(), /'old' gets only one argument/);
 });
 
 test("a handler that blocks the event loop loses neither its lease nor a delivery", async (t) => {

@@ -2,9 +2,10 @@
 /** @import { ConsumerRunnerOptions, Delivery, Duration } from "../.." */
 /** @import { Caller } from "../cluster/caller" */
 /** @import { Deliver } from "../types" */
+const { isGeneratorObject } = require("node:util").types;
 const { take } = require("../claim");
 const { contentOf } = require("../json");
-const { Service } = require("../service");
+const { Service, withSignal } = require("../service");
 const { describe, quoted, sendable } = require("../text");
 const { toSeconds } = require("../time");
 
@@ -46,7 +47,12 @@ class ConsumerRunner extends Service {
     try {
       const payload = contentOf(raw.payload, raw.contentType, {});
       const event = { name, id, offset, time, source, key: raw.key, count: 1, replayed, headers, payload };
-      await this.invoke(consumer, { consumer, event, count, signal });
+      let canNoticeStop = false;
+      const delivery = withSignal({ consumer, event, count }, signal, () => (canNoticeStop = true));
+      await this.invoke(consumer, delivery, signal, this.#maxTime, (result) => {
+        if (isGeneratorObject(result)) throw new TypeError("the handler returned a generator: use an async function");
+        if (canNoticeStop) signal.throwIfAborted();
+      });
     } catch (error) {
       const { message, details } = describe(error);
       rejection = { reason: sendable(message, 512) };

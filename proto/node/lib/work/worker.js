@@ -6,7 +6,7 @@ const { hostname } = require("node:os");
 const { version } = require("../../package.json");
 const { take } = require("../claim");
 const { Masker } = require("../masking/masker");
-const { Service } = require("../service");
+const { Service, withSignal } = require("../service");
 const { describe } = require("../text");
 const { capture } = require("./capture");
 const { makeContext } = require("./context");
@@ -62,22 +62,13 @@ class Worker extends Service {
     const host = lease.host || this.#description.hello.labels.host;
     // A hook may be a transaction, which rolls back after an interruption.
     let canNoticeStop = this.hasHooks;
-    let shownSignal = signal;
-    const context = {
-      ...inputs,
-      ...makeContext(secrets, output, outcome),
-      host,
-      get signal() {
-        canNoticeStop = true;
-        return shownSignal;
-      },
-      set signal(value) {
-        shownSignal = value;
-      },
-    };
+    const members = { ...inputs, ...makeContext(secrets, output, outcome), host };
+    const context = withSignal(members, signal, () => (canNoticeStop = true));
     if (!take(claim)) return undefined;
     try {
-      const invoke = () => this.invoke(lease.handler, context, this.hasHooks ? signal : undefined);
+      const check = () => this.hasHooks && signal.throwIfAborted();
+      const timeout = Math.min(lease.timeout || Infinity, lease.progressTimeout || Infinity);
+      const invoke = () => this.invoke(lease.handler, context, signal, timeout, check);
       const report = outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
       return { ...report, isWhole: !canNoticeStop };
     } catch (error) {
