@@ -19,6 +19,7 @@ from django.tasks import default_task_backend as backend
 from django.tasks import signals, task
 from django.tasks.exceptions import TaskResultDoesNotExist, TaskResultMismatch
 from django.test import override_settings
+from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
 from library_case import Case, shared
 from nodes import eventually, free_port
@@ -29,7 +30,7 @@ from carillon._work.attempt import Attempt
 from carillon.django import current_context, job, manage_connections
 from carillon.django._handler import run
 from carillon.django._results import error_of, new_id
-from carillon.django._tasks import ambiguous, cluster_priority
+from carillon.django._tasks import ambiguous, cluster_priority, job_options
 
 
 def tasks_setting(**options):
@@ -101,6 +102,11 @@ async def wrapped():
 @job(deduplication={"conflict": "debounce", "window": 3600})
 @task
 def debounced(value=None):
+    return value
+
+
+@task
+def plain(value=None):
     return value
 
 
@@ -230,6 +236,60 @@ class Backend(Case):
         self.addCleanup(manage, "flush", "--no-input")
         ids = [debounced.enqueue(number).id for number in range(3)]
         self.assertEqual([debounced.get_result(id).args for id in ids], [[2]] * 3)
+
+    def test_a_task_is_found_if_an_operators_deduplication_has_replaced_it(self):
+        self.addCleanup(manage, "flush", "--no-input")
+        edit = api.Job(name="unit.test_backend.plain", deduplication={"conflict": "REPLACE"})
+        request = api.UpdateJobRequest(job=edit, update_mask={"paths": ["deduplication"]})
+        self.client.call(api.JobService.UpdateJob, request)
+        later = plain.using(run_after=timezone.now() + timedelta(days=1))
+        ids = [later.enqueue(number).id for number in range(2)]
+        self.assertEqual([plain.get_result(id).args for id in ids], [[1]] * 2)
+
+    def test_a_task_that_had_to_wait_does_not_replace_a_newer_one(self):
+        self.addCleanup(manage, "flush", "--no-input")
+        outbox, hour = backend.outbox, timedelta(hours=1)
+        away = tasks_setting(ENDPOINTS=f"127.0.0.1:{free_port()}", TIMEOUT=0.1)
+        with override_settings(TASKS=away), backend.outbox.client:
+            first, _ = debounced.enqueue(1), debounced.enqueue(2)
+        outbox.rows.filter(id=first.id).update(next_try=timezone.now() + hour)
+        newest = debounced.enqueue(3)
+        outbox.send_due(threading.Event())
+        outbox.rows.filter(id=first.id).update(next_try=timezone.now())
+        eventually("the relay", lambda: outbox.send_due(threading.Event()) or not outbox.rows)
+        self.assertEqual(debounced.get_result(newest.id).args, [3])
+
+    def test_recording_a_duplicate_does_not_read_before_it_locks(self):
+        self.addCleanup(manage, "flush", "--no-input")
+        with CaptureQueriesContext(connection) as queries:
+            backend.outbox.duplicates.add(new_id(), "000000000zzzz")
+        # SQLite fails such a transaction at once if another connection is writing.
+        self.assertNotIn("BEGIN SELECT", " ".join(one["sql"] for one in queries))
+
+    def test_a_tasks_option_overrides_a_default_with_another_spelling(self):
+        for defaults, own in (
+            ({"retries": 9}, {"retry": {"retries": 2}}),
+            ({"retry": {"retries": 9}}, {"retries": 2}),
+        ):
+            with (
+                override_settings(TASKS=tasks_setting(JOBS=defaults)),
+                mock.patch.dict(job_options, {plain.module_path: own}),
+            ):
+                retries = {one.job.name: one.job.retry.retries for one in backend.jobs()}
+            self.assertEqual((retries["unit.test_backend.plain"], retries["unit.echo"]), (2, 9))
+
+    def test_an_apply_warns_of_a_schedule_that_ignores_the_projects_time_zone(self):
+        for zone, own, warns in (
+            ("Asia/Tokyo", {}, True),
+            ("Asia/Tokyo", {"timezone": "UTC"}, False),
+            ("UTC", {}, False),
+        ):
+            with (
+                override_settings(TIME_ZONE=zone),
+                mock.patch.dict(job_options, {plain.module_path: {"schedule": "@daily", **own}}),
+            ):
+                call_command("carillon_apply", "--dry-run", stderr=(errors := io.StringIO()))
+            self.assertEqual("plain default to UTC" in errors.getvalue(), warns)
 
     def test_a_coroutine_behind_a_regular_decorator_is_awaited(self):
         self.assertEqual(self.finished(wrapped.enqueue()).return_value, 7)

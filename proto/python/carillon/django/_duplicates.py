@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import time
 from collections.abc import Iterator
 from datetime import timedelta
 from typing import TYPE_CHECKING
@@ -11,6 +12,7 @@ from django.apps import apps
 from django.db import DatabaseError, connections, transaction
 from django.utils import timezone
 
+from .. import api
 from .._client import Client
 from .._errors import Error, NotFound
 
@@ -21,16 +23,36 @@ if TYPE_CHECKING:
 
 _BATCH = 100
 _CHECK_INTERVAL = timedelta(days=1)
+_POLICY_SECONDS = 1
+_REPLACING = api.Deduplication.REPLACE, api.Deduplication.AFTER, api.Deduplication.DEBOUNCE
 
 
 class Duplicates:
     def __init__(self, owner: str, database: str, client: Client) -> None:
         self._owner, self._database, self._client = owner, database, client
+        #: For each job, the answer of `replaces` and when it expires.
+        self._policies: dict[str, tuple[bool, float]] = {}
+
+    def replaces(self, job: str, timeout: timedelta) -> bool:
+        """Asks whether the job's tasks replace each other, which an operator may have configured."""
+        replaces, end = self._policies.get(job, (False, 0))
+        if time.monotonic() >= end:
+            request = api.GetJobRequest(job=job)
+            try:
+                found = self._client.call(api.JobService.GetJob, request, call_timeout=timeout)
+                replaces = found.deduplication.conflict in _REPLACING
+            except Error as error:
+                if error.is_outage:  # Any other error is left to the call that sends the task.
+                    raise
+            self._policies[job] = replaces, time.monotonic() + _POLICY_SECONDS
+        return replaces
 
     def add(self, id: str, execution: str) -> None:
         values = {"execution": execution, "next_check": timezone.now() + _CHECK_INTERVAL}
         with self._rows() as rows:
-            rows.update_or_create(values, id=id, owner=self._owner)
+            # `update_or_create` reads and then writes in a transaction, which a busy SQLite rejects.
+            if not rows.filter(id=id).update(**values):
+                rows.get_or_create(values, id=id, owner=self._owner)
 
     def execution(self, id: str) -> str | None:
         row = None

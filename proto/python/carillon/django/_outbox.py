@@ -1,7 +1,8 @@
 """Sends each task to the cluster if and only if its transaction commits.
 
 The task is a row in that transaction. The process that commits sends it and deletes the row. If that
-process dies or cannot reach the cluster, a worker does the same later.
+process dies or cannot reach the cluster, a worker does the same later. If a job's tasks replace each
+other, they are sent in order, so that a task that had to wait does not replace a newer one.
 """
 
 from __future__ import annotations
@@ -80,10 +81,12 @@ class Outbox:
         )
 
         def send_task() -> None:
+            replaces = self._replaces(row)
+            if replaces is None or (replaces and self._is_behind_others(row)):
+                self.rows.filter(id=id, tries=0, error="").update(next_try=timezone.now())
             # After a long transaction, a worker may already be sending the row.
-            is_claimed = timezone.now() + self._timeout < claim_end
-            if not self._paused() & {_ALL_JOBS, row.job} and (is_claimed or self._claim(row)):
-                self._send(row, is_first=True)
+            elif timezone.now() + self._timeout < claim_end or self._claim(row):
+                self._send(row, replaces, is_first=True)
 
         connection = connections[self._database]
         # Manual transactions have no commit hooks, so a worker sends their tasks.
@@ -124,9 +127,34 @@ class Outbox:
         for row in batch:
             if stop.is_set() or _ALL_JOBS in self._paused():
                 return False
-            if row.job not in self._paused() and self._claim(row):
-                self._send(row, is_first=False)
+            if (replaces := self._replaces(row)) is None:
+                continue
+            if replaces:
+                self._send_oldest(row.job)
+            elif self._claim(row):
+                self._send(row, replaces, is_first=False)
         return len(batch) == _BATCH
+
+    def _send_oldest(self, job: str) -> None:
+        if row := self.rows.filter(job=job).exclude(next_try=None).order_by("id").first():
+            if row.next_try and row.next_try <= timezone.now() and self._claim(row):
+                self._send(row, replaces=True, is_first=False)
+            else:
+                self._pauses[job] = time.monotonic() + _POLL_SECONDS
+
+    def _is_behind_others(self, row: UnsentTask) -> bool:
+        """Ignores rows in their first try, because simultaneous requests have no order."""
+        older = self.rows.filter(job=row.job, id__lt=row.id).exclude(next_try=None)
+        return older.exclude(tries=0, error="", next_try__gt=timezone.now()).exists()
+
+    def _replaces(self, row: UnsentTask) -> bool | None:
+        """Returns whether the job's tasks replace each other, or None if the row cannot be sent now."""
+        if not self._paused() & {_ALL_JOBS, row.job}:
+            try:
+                return self.duplicates.replaces(row.job, self._timeout)
+            except Error as error:
+                self._keep(row, error)
+        return None
 
     def _paused(self) -> set[str]:
         return {job for job, end in self._pauses.copy().items() if time.monotonic() < end}
@@ -137,7 +165,7 @@ class Outbox:
         row.tries += 1
         return bool(unchanged.update(tries=row.tries, next_try=timezone.now() + self._claim_time))
 
-    def _send(self, row: UnsentTask, is_first: bool) -> None:
+    def _send(self, row: UnsentTask, replaces: bool, is_first: bool) -> None:
         request = api.EnqueueRequest.FromString(bytes(row.request))
         try:
             # The key of an earlier sender may have expired, or belong to another principal.
@@ -149,7 +177,7 @@ class Outbox:
                     method, request, idempotency_key=row.id, call_timeout=self._timeout
                 )
                 is_duplicate = answer.disposition not in (answer.CREATED, answer.AFTER)
-                if is_duplicate or REPLACEABLE_LABEL in request.labels:
+                if is_duplicate or replaces or REPLACEABLE_LABEL in request.labels:
                     self.duplicates.add(row.id, answer.execution)
         except Error as error:
             self._keep(row, error)

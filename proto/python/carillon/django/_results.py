@@ -39,8 +39,9 @@ _FAILURES = api.Attempt.FAILED, api.Attempt.TIMEOUT, api.Attempt.LOST, api.Attem
 
 
 def new_id() -> str:
-    """Returns the time in milliseconds, followed by 112 random bits."""
-    return f"{time.time_ns() // 1_000_000:012x}{secrets.token_hex(14)}"
+    """Returns the time in milliseconds, the remaining nanoseconds for ordering, and 88 random bits."""
+    milliseconds, nanoseconds = divmod(time.time_ns(), 1_000_000)
+    return f"{milliseconds:012x}{nanoseconds:06x}{secrets.token_hex(11)}"
 
 
 def time_of_id(id: str) -> datetime | None:

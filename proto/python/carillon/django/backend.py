@@ -25,6 +25,7 @@ from django.utils.module_loading import autodiscover_modules
 from .. import api
 from .._errors import Error, NotFound
 from .._jobs import Jobs
+from .._messages import ALIASES
 from .._nodes import Credentials
 from .._values import decode
 from . import _handler, _tasks
@@ -169,7 +170,8 @@ class CarillonBackend(BaseTaskBackend):
             importlib.import_module(module)
 
     def _job_options(self, task: Task[..., Any]) -> dict[str, Any]:
-        return {**self.options["JOBS"], **_tasks.job_options.get(task.module_path, {})}
+        own = _tasks.job_options.get(task.module_path, {})
+        return {**_without_other_spellings(self.options["JOBS"], own), **own}
 
     def _job_name(self, task: Task[..., Any]) -> str:
         own = _tasks.job_options.get(task.module_path, {}).get("name") or task.module_path
@@ -189,6 +191,22 @@ class CarillonBackend(BaseTaskBackend):
                 if self._job_name(task) == job:
                     return task
         raise TaskResultDoesNotExist(f"this program has no task for the job {job!r}")
+
+
+def _without_other_spellings(defaults: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
+    """Drops the defaults that `own` sets under another name, such as `retries` for `retry.retries`."""
+    kept = dict(defaults)
+    for alias, path in ALIASES["Job"].items():
+        group, _, name = path.rpartition(".")
+        members = own.get(group) if group else own
+        if isinstance(members, dict) and members.get(name) is not None:
+            kept.pop(alias, None)
+        if own.get(alias) is not None:
+            if not group:
+                kept.pop(name, None)
+            elif isinstance(kept.get(group), dict):
+                kept[group] = {**kept[group], name: None}
+    return kept
 
 
 def _schedules(options: dict[str, Any]) -> dict[str, Any]:
