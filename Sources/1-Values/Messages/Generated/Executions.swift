@@ -1289,7 +1289,8 @@ public struct ListExecutionsResponse: WireMessage {
   /// The token for the next page. It is empty on the last page.
   public var nextPageToken: String = ""
   /// The number of executions that are WAITING, that are RUNNING, and that have ended in each final
-  /// state. The counts cover the selected job, or else the whole cluster.
+  /// state. The counts cover the selected job, or else the whole cluster. If the cluster's WAITING
+  /// includes flows of steps, hosts or items that are in progress, RUNNING_FLOWS is their number.
   public var counts: [Count] = []
   /// Set if the search stopped before it had filled the page.
   public var note: ListNote?
@@ -1394,7 +1395,8 @@ public struct RequeueExecutionsRequest: WireMessage {
   /// nested flow is written as `OUTER/INNER`. It requires a selection by ID.
   public var fromStep: String = ""
   /// The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the
-  /// plan of every selected flow is among them. They require a selection by ID.
+  /// plan of every selected flow is among them. It also fails if a selected execution has been requeued
+  /// since the dry run. They require a selection by ID.
   public var fingerprints: [String] = []
 
   public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false, fromStep: String = "", fingerprints: [String] = []) {
@@ -1539,7 +1541,7 @@ public struct RequeuePlan: WireMessage {
   /// The number of parts that are omitted because a response lists at most 1,000. Kept parts are omitted
   /// first, and parts that repeat work last.
   public var omittedParts: UInt32 = 0
-  /// Identifies the execution and the parts that run, including omitted ones.
+  /// Identifies the execution, its latest requeue, and the parts that run, including omitted ones.
   public var fingerprint: String = ""
 
   public init(parts: [RequeuePlan.Part] = [], omittedParts: UInt32 = 0, fingerprint: String = "") {
@@ -1566,7 +1568,8 @@ public struct RequeueExecutionsResponse: WireMessage {
     public var newJobVersion: UInt64 = 0
     /// The ID of the execution that an earlier requeue created, if there was one.
     public var requeuedBefore: String = ""
-    /// The parts that run and the parts that are kept, if the execution is a flow.
+    /// The parts that run and the parts that are kept, if the execution is a flow. For other executions,
+    /// a dry run returns a plan that has only a fingerprint.
     public var plan: RequeuePlan?
 
     public init(execution: String = "", requeuedAs: String = "", error: ItemError? = nil, oldJobVersion: UInt64 = 0, newJobVersion: UInt64 = 0, requeuedBefore: String = "", plan: RequeuePlan? = nil) {

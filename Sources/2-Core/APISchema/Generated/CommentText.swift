@@ -1537,7 +1537,7 @@ extension Comments {
     carillon.v1.ListExecutionsRequest.queue Lists only the executions in this queue.
     carillon.v1.ListExecutionsRequest.schedule Lists only the executions of this schedule, given by name, `job/name` or ID.
     carillon.v1.ListExecutionsRequest.state Lists only the executions in this state.
-    carillon.v1.ListExecutionsResponse.counts The number of executions that are WAITING, that are RUNNING, and that have ended in each final state. The counts cover the selected job, or else the whole cluster.
+    carillon.v1.ListExecutionsResponse.counts The number of executions that are WAITING, that are RUNNING, and that have ended in each final state. The counts cover the selected job, or else the whole cluster. If the cluster's WAITING includes flows of steps, hosts or items that are in progress, RUNNING_FLOWS is their number.
     carillon.v1.ListExecutionsResponse.executions The executions in this page.
     carillon.v1.ListExecutionsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListExecutionsResponse.note Set if the search stopped before it had filled the page.
@@ -2145,7 +2145,7 @@ extension Comments {
     carillon.v1.RequeueDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.RequeueExecutionsRequest.content_type The media type of `payload`. The default is `application/json`.
     carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued, and flows that completed although a part failed.
-    carillon.v1.RequeueExecutionsRequest.fingerprints The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the plan of every selected flow is among them. They require a selection by ID.
+    carillon.v1.RequeueExecutionsRequest.fingerprints The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the plan of every selected flow is among them. It also fails if a selected execution has been requeued since the dry run. They require a selection by ID.
     carillon.v1.RequeueExecutionsRequest.from_step A step that runs again even if it completed, together with the steps that follow it. A step of a nested flow is written as `OUTER/INNER`. It requires a selection by ID.
     carillon.v1.RequeueExecutionsRequest.keep_definition If true, each new execution uses the job definition and bundle of the original, instead of the newest ones.
     carillon.v1.RequeueExecutionsRequest.payload A payload that replaces the original one.
@@ -2156,7 +2156,7 @@ extension Comments {
     carillon.v1.RequeueExecutionsResponse.Item.execution The ID of the original execution.
     carillon.v1.RequeueExecutionsResponse.Item.new_job_version The version of the job that the new execution runs.
     carillon.v1.RequeueExecutionsResponse.Item.old_job_version The version of the job that the original execution ran.
-    carillon.v1.RequeueExecutionsResponse.Item.plan The parts that run and the parts that are kept, if the execution is a flow.
+    carillon.v1.RequeueExecutionsResponse.Item.plan The parts that run and the parts that are kept, if the execution is a flow. For other executions, a dry run returns a plan that has only a fingerprint.
     carillon.v1.RequeueExecutionsResponse.Item.requeued_as The ID of the new execution.
     carillon.v1.RequeueExecutionsResponse.Item.requeued_before The ID of the execution that an earlier requeue created, if there was one.
     carillon.v1.RequeueExecutionsResponse.items The result for each execution, if the request selected by ID.
@@ -2170,7 +2170,7 @@ extension Comments {
     carillon.v1.RequeuePlan.Part.reason Why the part runs or is kept.
     carillon.v1.RequeuePlan.Part.repeats_work Whether running the part repeats work that had completed. It is not set for cleanup steps.
     carillon.v1.RequeuePlan.Part.runs Whether the part runs. A step is still subject to its `when` and its condition.
-    carillon.v1.RequeuePlan.fingerprint Identifies the execution and the parts that run, including omitted ones.
+    carillon.v1.RequeuePlan.fingerprint Identifies the execution, its latest requeue, and the parts that run, including omitted ones.
     carillon.v1.RequeuePlan.omitted_parts The number of parts that are omitted because a response lists at most 1,000. Kept parts are omitted first, and parts that repeat work last.
     carillon.v1.RequeuePlan.parts The parts, each followed by its own parts. Those are omitted if the part is kept, or if it runs from its beginning.
     carillon.v1.ResolveSecretsRequest.execution The ID of the execution.
