@@ -82,7 +82,7 @@ import Units
     node.send(.triggerSchedule, TriggerScheduleRequest(schedule: "f"))
     if starts { _ = try node.startPart() } else { try node.settleFlows() }
     node.machine.noteMissedRuns(2, .missed, isMadeUp: true, of: 0, &output)
-    node.machine.noteScheduledRun(of: 0, delayedBy: nil, &output)
+    node.machine.noteScheduledRun(of: 0, late: 0, delayedBy: nil, &output)
     node.machine.noteSkip(.overlap, count: 1, of: 0, &output)
     #expect((node.rolloutJob.health?.reason == .runsSkipped) != starts)
   }
