@@ -60,6 +60,17 @@ final class SupervisorLink {
       .takingOwnershipOfDescriptors(input: pipes.reports, output: pipes.commands)
     processes.append((pid, channel))
     channel.assumeIsolated().whenFailure { [weak self] _ in self?.ended(pid) }
+    let limit = TimeAmount.microseconds(options.startLimits.stall.microseconds)
+    eventLoop.assumeIsolated().scheduleTask(in: limit) { [weak self] in self?.checkStart(of: pid) }
+  }
+
+  /// Continues without a supervisor that is still starting, unless it is the first.
+  private func checkStart(of pid: Int32) {
+    guard case .starting(let options, let ready) = stage, pid == self.pid else { return }
+    logger.warning("the supervisor process (pid \(pid)) is not ready: check for a hung file system")
+    guard let ready else { return }
+    HostFiles.kill(child: processes.removeLast().pid)
+    becomeReady(options, ready)
   }
 
   func send(_ command: SupervisorCommand) {

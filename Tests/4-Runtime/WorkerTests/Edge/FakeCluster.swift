@@ -259,7 +259,10 @@ final class FakeCluster: Sendable {
       options.bundleLimits = state.bundleLimits
       options.startLimits = state.startLimits
       (options.cores, options.capacity) = (2 * state.supervisors, 4 * state.supervisors)
-      options.supervisor = Products.sandboxHost
+      // A script with this name replaces the supervisor's program.
+      let script = directory + "/handlers/supervisor"
+      options.supervisor =
+        FileManager.default.fileExists(atPath: script) ? script : Products.sandboxHost
       let channel = ClusterChannel(
         turn: Turn(eventLoop: loop), addresses: [address], options: ClientOptions(), seed: 1)
       let worker = try WorkerLoop(

@@ -1,6 +1,7 @@
 import Foundation
 import Messages
 import Sandbox
+import TestKit
 import Testing
 import Units
 
@@ -49,6 +50,21 @@ import Units
     routes.receive(.ended(exit))
     #expect(route(call) == nil)
     #expect([start(5), start(6)] == [0, 1])
+  }
+
+  @Test func workerStartsWithoutASecondSupervisorThatHangs() async throws {
+    let script = """
+      mkdir "$0.first" 2>/dev/null || exec sleep 600
+      exec '\(Products.sandboxHost)' "$@"
+      """
+    let limits = StartWatch.Limits(trial: .hours(1), stall: .milliseconds(200))
+    try await FakeCluster.run(["supervisor": script], startLimits: limits, supervisors: 2) {
+      cluster in
+      let count = try await cluster.await {
+        $0.credit > 0 ? $0.worker?.supervisor.processes.count : nil
+      }
+      #expect(count == 1)
+    }
   }
 
   @Test(arguments: [0, 1]) func supervisorsStartIndependentlyAndEndTogether(victim: Int)
