@@ -89,6 +89,30 @@ import Units
     try await cluster.stop()
   }
 
+  @Test(arguments: [[], ["outputs", "parameters"]] as [[String]])
+  func cancelledLeaseIsNotResentAndKeepsNoCredit(features: [String]) async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.keepSilentSessions()
+    try await ServicesTests.job(cluster)
+    var hello = Hello(name: "w", version: "1")
+    (hello.capacity, hello.anyHandler) = (4, true)
+    hello.capabilities = Capabilities(features: features)
+    let (first, welcome) = try await Self.open(cluster, 0, WorkRequest(message: .hello(hello)))
+    try await first.send(Self.credit(1))
+    let id = try await Self.enqueue(cluster)
+    _ = try await Self.lease(first)
+    let _: Execution = try await cluster.ask(
+      0, Methods.ExecutionService.cancelExecution, CancelExecutionRequest(execution: id))
+    let (second, _) = try await Self.open(cluster, 0, Self.hello(welcome.session))
+    try await second.send(Self.credit(1))
+    let next = try await Self.enqueue(cluster)
+    #expect(try await Self.lease(second).execution == next)
+    let cancelled: Execution = try await cluster.ask(
+      0, Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id))
+    #expect(cancelled.state == .cancelled && cancelled.attempts.map(\.reason) == ["NOT_STARTED"])
+    try await cluster.stop()
+  }
+
   @Test("a lease continues at the new leader with the same token and attempt, and completes there")
   func leaderChange() async throws {
     let cluster = try await ServiceCluster.start()

@@ -10,6 +10,9 @@ internal import Units
 final class LeaseCheck {
   private var isChecking = false
   private var waiting: Deque<() -> Void> = []
+  /// The highest token that a stream has cancelled. A cancellation can overtake its lease, and the worker
+  /// then ignores it, so the leases up to this token are checked for every worker.
+  var maxCancelledToken: UInt64 = 0
 
   func inTurn(_ action: @escaping () -> Void) {
     if isChecking { waiting.append(action) } else { action() }
@@ -26,7 +29,15 @@ final class LeaseCheck {
       let features = context.node.capabilities(of: session)?.features ?? []
       return [WorkerFeature.parameters, .outputs].allSatisfy { features.contains($0.rawValue) }
     }
-    if workerValidates() { return sink }
+    let validatesFromStart = workerValidates()
+    func needsValidation(_ bytes: Bytes) -> Bool {
+      // Field 37 is `launch`, whose fields 20 and 21 hold the schemas.
+      guard !validatesFromStart, let launch = WireView(bytes).last(37)?.content else {
+        return false
+      }
+      return WireView(bytes, launch).contains { $0.number == 20 || $0.number == 21 }
+        && !workerValidates()
+    }
     func resume(after action: () -> Void) {
       action()
       isChecking = false
@@ -38,11 +49,7 @@ final class LeaseCheck {
     }
     func check(_ bytes: Bytes, _ grant: UInt64) {
       if isChecking { return waiting.append { check(bytes, grant) } }
-      // Field 37 is `launch`, whose fields 20 and 21 hold the schemas.
-      guard let launch = WireView(bytes).last(37)?.content,
-        WireView(bytes, launch).contains(where: { $0.number == 20 || $0.number == 21 }),
-        !workerValidates()
-      else { return sink.lease(bytes, grant) }
+      if grant > maxCancelledToken, !needsValidation(bytes) { return sink.lease(bytes, grant) }
       isChecking = true
       context.checkOffLoop(bytes: bytes.count, refused: abandon) { (invalid: Fail?) in
         let lease = context.node.leases(of: session).first { $0.number == grant }

@@ -10,6 +10,7 @@ final class WorkStream {
   private let call: NodeCall
   private let context: ServiceContext
   private var node: Node { context.node }
+  private let leaseCheck = LeaseCheck()
   private var session: RecordID?
   /// Whether a Hello is being processed. Other messages are rejected in the meantime.
   private var isAnsweringHello = false
@@ -289,7 +290,7 @@ final class WorkStream {
     let held = Set(welcome.stillHeld.map(\.token))
     lastSentGrant = max(lastSentGrant, hello.lastGrant, held.max() ?? 0)
     let cancels = node.cancelMessages(for: id, held: hello.held).filter { held.contains($0.token) }
-    let checked = LeaseCheck().guarding(sink, of: id, call, context) { [self] failure in
+    let checked = leaseCheck.guarding(sink, of: id, call, context) { [self] failure in
       if let failure { return finish(Failure(.unavailable, failure.reason, failure.message)) }
       // The worker does not know of the lease, so it would not replace the credit that the lease used.
       if !isOver { node.credit(session: id, lastCredit.count, lastGrant: lastCredit.grant) }
@@ -298,7 +299,7 @@ final class WorkStream {
       session: id, lastGrant: hello.lastGrant, held: hello.held.map { RecordID($0.token) },
       sink: checked)
     send(.welcome(welcome))
-    for cancel in cancels { send(.cancel(cancel)) }
+    for message in cancels { cancel(message) }
   }
 
   // MARK: To the worker
@@ -317,14 +318,11 @@ final class WorkStream {
         call.send(WorkStream.wrap(node.traced(lease: lease, for: call)))
       },
       cancel: { [self] execution, token, reason, grace in
-        send(.cancel(node.cancelMessage(execution, token, reason, grace: grace)))
+        cancel(node.cancelMessage(execution, token, reason, grace: grace))
       },
       leaseEnded: { [self] execution, token in
-        send(
-          .cancel(
-            WorkResponse.Cancel(
-              execution: execution.text, token: token.rawValue, reason: "the lease has ended",
-              void: true)))
+        let reason = "the lease has ended"
+        cancel(.init(execution: execution.text, token: token.rawValue, reason: reason, void: true))
       },
       drain: { [self] deadline in
         var drain = session.flatMap { node.drainMessage(for: $0) } ?? WorkResponse.Drain()
@@ -364,6 +362,11 @@ final class WorkStream {
     }
   }
 
+  private func cancel(_ message: WorkResponse.Cancel) {
+    leaseCheck.maxCancelledToken = max(leaseCheck.maxCancelledToken, message.token)
+    send(.cancel(message))
+  }
+
   private func send(_ message: WorkResponse.Message) {
     guard !isOver else { return }
     call.send(WorkResponse(message: message).encoded())
@@ -385,12 +388,7 @@ final class WorkStream {
     var bytes: Bytes = []
     bytes.reserveCapacity(lease.count + 6)
     bytes.append(0x0A)
-    var length = lease.count
-    while length >= 0x80 {
-      bytes.append(UInt8(truncatingIfNeeded: length) | 0x80)
-      length >>= 7
-    }
-    bytes.append(UInt8(length))
+    bytes.appendVarint(UInt64(lease.count))
     bytes += lease
     return bytes
   }
