@@ -174,6 +174,12 @@ class ContextTests(Case):
             end = self.attempt(handler, {handler.split("#")[0]: source})
             self.assertIn("no space left", end["error"].lower())
 
+    def test_a_function_that_sets_an_exit_code_fails(self):
+        end = self.attempt("a.mjs", {"a.mjs": "export default () => { process.exitCode = 3 }"})
+        self.assertEqual(end.get("error"), "a.mjs:1: the function set process.exitCode to 3")
+        source = "process.exitCode = 3;\nexport default () => 1"
+        self.assertEqual(self.result("a.mjs", {"a.mjs": source}), 1)
+
     def test_node_starts_under_a_memory_limit_and_is_held_to_it(self):
         limit = {"resources": {"memoryBytes": 256 << 20}}
         self.assertEqual(self.result("a.mjs", {"a.mjs": "export default () => 1"}, **limit), 1)
