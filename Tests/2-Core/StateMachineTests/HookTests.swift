@@ -55,6 +55,16 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test(arguments: ["null", "\"\""], [false, true])
+  mutating func blankValueIdentifiesNoCallFromVersion11(value: String, isOld: Bool) throws {
+    node = SingleNode(version: isOld ? 10 : 11)
+    #expect(node.listen(routes: HookTests.routes).isSuccess)
+    let blank = try [1, 2, 2].map { try once(#"{"a":\#(value),"n":\#($0)}"#).duplicate }
+    #expect(blank == [false, isOld, true])
+    let identified = try [1, 2].map { try once(#"{"a":\#(value),"b":0,"n":\#($0)}"#).duplicate }
+    #expect(identified == [false, true])
+  }
+
   /// Calls the route `r` with one header, which is selected as the leader would select it.
   private mutating func isDuplicate(
     _ body: String, _ name: String, _ value: String, by who: String = "ann"

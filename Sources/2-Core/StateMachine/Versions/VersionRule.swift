@@ -305,6 +305,8 @@ public struct VersionRule: Sendable {
   public static let people = VersionRule(since: .v11)
   /// Hooks know Stripe, Slack and Svix, and find duplicates by message IDs and headers.
   public static let hookSenders = VersionRule(since: .v11)
+  /// Null and the empty string do not identify a hook's call, just as a missing value does not.
+  public static let blankHookIDs = VersionRule(since: .v11)
   /// A launcher can handle background processes, and its attempts can end without their worker.
   public static let launcherTraits = VersionRule(since: .v11)
   /// The name of a deleted channel does not become an email address.

@@ -257,7 +257,9 @@ struct ModuleRoute: Sendable, Hashable {
   /// Returns a hash that is equal for a call and its duplicates, or nil if the route does not
   /// deduplicate. If the call has none of the values, its message ID or its whole body is hashed,
   /// because otherwise all such calls would be duplicates of the first.
-  func fingerprint(of new: NewEvent, module: RecordID, header: (String) -> String?) -> Hash128? {
+  func fingerprint(
+    of new: NewEvent, module: RecordID, version: UInt32, header: (String) -> String?
+  ) -> Hash128? {
     guard dedupWindow > .zero else { return nil }
     func value(_ source: String) -> Bytes {
       guard let name = Self.header(in: source) else {
@@ -271,7 +273,10 @@ struct ModuleRoute: Sendable, Hashable {
     for value in values { record.hash(Hash128(of: value)) }
     // A header beside pointers may be only the kind of the call, so it cannot replace their values.
     let inBody = zip(dedupPointers, values).filter { Self.header(in: $0.0) == nil }.map { $0.1 }
-    if !(inBody.isEmpty ? values : inBody).allSatisfy(\.isEmpty) {
+    let blanks = (version.follows(.blankHookIDs) ? ["", "null", "\"\""] : [""]).map {
+      Bytes($0.utf8)
+    }
+    if !(inBody.isEmpty ? values : inBody).allSatisfy({ blanks.contains($0) }) {
       // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
       // kind, because no signature covers these headers.
       for header in new.headers where HookHeaders.alwaysKept.contains(header.key) {

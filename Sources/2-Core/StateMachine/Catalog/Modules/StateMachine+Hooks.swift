@@ -19,14 +19,14 @@ extension StateMachine {
       new.headers = ModuleRoute.keptHeaders(route.headers, value: header)
       new.hasHTTPHeaders = !new.headers.isEmpty
     }
-    let fingerprint = route.fingerprint(of: new, module: module.id) {
+    let fingerprint = route.fingerprint(of: new, module: module.id, version: version) {
       version.follows(.hookSenders) ? header($0) : nil
     }
     if let fingerprint {
       var first = hookCalls.find(fingerprint, at: time)
       if first == nil, route.dedupHeaders == [HookHeaders.standardID] {
         // The calls before an upgrade to machine version 11 were recorded without their message IDs.
-        let earlier = route.fingerprint(of: new, module: module.id) { _ in nil }
+        let earlier = route.fingerprint(of: new, module: module.id, version: version) { _ in nil }
         first = earlier.flatMap { hookCalls.find($0, at: time) }
       }
       if let first {
