@@ -54,11 +54,12 @@ class SingleSignOn(ConsoleTest):
         self.site.post("/bindings", principal=f"group:{name}/ops", role="OPERATOR")
         return said
 
-    def exchange(self, jwt):
+    def exchange(self, jwt, issuer=""):
         """Returns the response, and an API that uses the new token."""
         secret, port = secrets.token_hex(), self.site.api.port
         digest = base64.b64encode(hashlib.sha256(secret.encode()).digest()).decode()
-        answer = API(port).ask("POST", "/access:exchangeToken", {"jwt": jwt, "secretHash": digest})
+        request = {"jwt": jwt, "secretHash": digest, "issuer": issuer}
+        answer = API(port).ask("POST", "/access:exchangeToken", request)
         return answer, API(port, headers={"Authorization": f"Bearer {secret}"})
 
     def is_signed_in(self, name="u1@example.org"):
@@ -275,6 +276,16 @@ class SingleSignOn(ConsoleTest):
         [token] = self.site.get("/tokens", filter='principal = "user:ci/repo:ops/jobs"')["tokens"]
         start, end = (datetime.fromisoformat(token[name]) for name in ("createTime", "expireTime"))
         self.assertEqual((end - start).total_seconds(), 1200)
+
+    def test_losing_all_groups_ends_the_sign_ins_at_every_issuer(self):
+        apis = []
+        for name in "company", "second":
+            self.trust(name=name)
+            answer, api = self.exchange(self.provider.token(sub="leaver"), name)
+            self.assertEqual(answer.status, 200)
+            apis.append(api)
+        self.assertEqual(self.exchange(self.provider.token(sub="leaver", groups=[]))[0].status, 403)
+        eventually("both end", lambda: all(api.ask("GET", "/jobs").status == 401 for api in apis))
 
     def test_bad_tokens_let_nobody_in_and_no_token_is_stored(self):
         self.trust()

@@ -136,23 +136,26 @@ struct SingleSignOn {
     _ users: [VerifiedUser], isFresh: Bool, _ header: CommandHeader, _ call: NodeCall
   ) {
     let (access, failure) = (node.access, users[0].missingBinding)
-    let demoted = users.first { user in
+    let demoted = users.filter { user in
       let known = access.person(user.principal)
       // An ID token's time is in whole seconds.
       let isNewer = user.issued + .seconds(1) > known.signInTime ?? .epoch
       return !known.groups.isEmpty && user.statesGroups(isFresh: isFresh) && (isFresh || isNewer)
         && (try? access.checkAdmission(of: user.principal, issued: .distantFuture)) != nil
     }
-    guard let demoted, node.machineVersion.follows(.people) else {
+    guard !demoted.isEmpty, node.machineVersion.follows(.people) else {
       return call.fail(failure, at: node.appliedPosition)
     }
     var header = header
-    (header.principal, header.idempotency) = (demoted.principal, nil)
-    let command = ExchangeTokenCommand(
-      issuer: demoted.issuer.id, issuerVersion: demoted.issuer.version,
-      displayName: demoted.displayName, groups: [], secretHash: [])
-    node.submit(Command(header, body: command.encoded()), for: call) {
-      call.fail(failure, at: $0.position)
+    for user in demoted {
+      (header.principal, header.idempotency) = (user.principal, nil)
+      let isLast = user.principal == demoted.last?.principal
+      let command = ExchangeTokenCommand(
+        issuer: user.issuer.id, issuerVersion: user.issuer.version, displayName: user.displayName,
+        groups: [], secretHash: [])
+      node.submit(Command(header, body: command.encoded()), for: isLast ? call : nil) {
+        if isLast { call.fail(failure, at: $0.position) }
+      }
     }
   }
 
