@@ -6,6 +6,7 @@ import unittest
 from nodes import BIN, ROOT, Cluster, eventually
 
 DENIED, MISSING = 77, 66
+CHOOSE = "echo db=prod >>$CARILLON_OUTPUT"
 
 
 class Roles(unittest.TestCase):
@@ -75,10 +76,36 @@ class Roles(unittest.TestCase):
         shown = self.ctl("execution", "approvals")
         self.assertRegex(shown, r'values +unit=EUR\n +payload +{"list":\[{"amount":"2"}]}\n')
 
-    def apply_module(self, name, **job):
+    def test_an_approver_sees_whole_items_and_the_outputs_that_they_get(self):
+        flags = "--param", "db=staging", "--param", "table=", "--approval", "admin"
+        self.ctl("job", "create", "trim", "--command", "true", *flags)
+        steps = "--step", f"a -- {CHOOSE}", "--step", "trim:a for-each=/payload/list"
+        self.ctl("job", "create", "trim-all", *steps)
+        self.ctl("run", "trim-all", "--payload", json.dumps({"list": [{"table": "t" * 60}]}))
+        eventually("the request", lambda: "of trim " in self.ctl("execution", "approvals"))
+        shown = self.ctl("execution", "approvals")
+        self.assertRegex(shown, 'items: {"table":"t{60}"}\n +values +db=prod\n')
+
+    def test_an_output_sets_no_parameter_in_another_module(self):
+        self.apply_module("web", command=CHOOSE, handler_name="probe")
+        reset = "--command", 'echo "reset $db"', "--param", "db=staging"
+        self.ctl("job", "create", "reset", *reset)
+        self.ctl("job", "create", "reset-web", "--module", "web", *reset)
+        for name, steps, status, expected in [
+            ("foreign", ["reset:probe"], 1, "another module's job"),
+            ("own", ["reset-web:probe"], 0, "reset prod"),
+            ("given", ['reset:probe {"db":"test"}'], 0, "reset test"),
+            ("passed", ["a:probe -- echo db=$db >>$CARILLON_OUTPUT", "reset:a"], 0, "reset prod"),
+        ]:
+            with self.subTest(name):
+                self.ctl("job", "create", name, *(f"--step={s}" for s in ["probe", *steps]))
+                self.assertIn(expected, self.ctl("run", name, "--wait", status=status))
+        self.assertIn("can replace the defaults", self.ctl("run", "own", "--dry-run"))
+
+    def apply_module(self, name, handler_name="refund", **job):
         folder = self.cluster.directory / name
         folder.mkdir(exist_ok=True)
-        jobs = {"handlers": [{"name": "refund", "command": "true", **job}]}
+        jobs = {"handlers": [{"name": handler_name, "command": "true", **job}]}
         manifest = {"name": name, "capabilities": {"jobs": jobs}}
         (folder / "module.json").write_text(json.dumps(manifest))
         self.ctl("module", "apply", folder)

@@ -51,8 +51,9 @@ extension StateMachine {
       !flow.source.options.isCommandStep, let step = parentExecution(of: id)
     else { return nil }
     var item = NewExecution(job: step.job)
-    item.version = step.version
+    (item.version, item.options.flow) = (step.version, flow.source.options)
     if flow.source.isWholeRun { addParameters(ofFlow: id, to: &item) }
+    _ = addOutputs(toParametersOf: &item)
     let all = flow.members + flow.source.options.plan
     return (item.payload, Set(all.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key)))
   }

@@ -47,12 +47,12 @@ enum FanOutList {
   }
 
   /// Returns a short name for an item: the beginning of a string's content, or else of the JSON.
-  static func label(of item: Bytes) -> String {
+  static func label(of item: Bytes, maxBytes: Int = 40) -> String {
     guard let json = try? JSON(parsing: item) else { return "" }
     // A name must be visible and fit on one line, and clients reject a message that contains a NUL.
     if case .string(let text) = json, !text.isEmpty, text.utf8.allSatisfy({ $0 >= 0x20 }) {
-      return text.prefix(bytes: 40)
+      return text.prefix(bytes: maxBytes)
     }
-    return json.encoded.prefix(bytes: 40)
+    return json.encoded.prefix(bytes: maxBytes)
   }
 }

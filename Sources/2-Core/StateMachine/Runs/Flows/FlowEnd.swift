@@ -90,6 +90,7 @@ enum FlowReason {
   static let nothingToUndo = "NOTHING_TO_UNDO"
   /// The step's condition needs an output or a result that an earlier step did not supply.
   static let outputMissing = "OUTPUT_MISSING"
+  static let outputDenied = "OUTPUT_DENIED"
   /// A run was cancelled, but one of its cleanup steps did not complete.
   static let cleanupFailed = "CLEANUP_FAILED"
   static let moduleDeleted = "MODULE_DELETED"

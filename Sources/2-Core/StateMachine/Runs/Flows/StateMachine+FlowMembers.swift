@@ -24,17 +24,18 @@ extension StateMachine {
     guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let parent = parentExecution(of: id)
     else { return nil }
-    var obstacle: String?
-    if conditionHolds(of: member, in: id) == nil {
-      obstacle = FlowReason.outputMissing
-    } else if !member.rule.forEach.isEmpty, !member.hasList {
-      obstacle = member.reason.isEmpty ? FlowReason.notAList : member.reason
-    }
-    guard obstacle == nil, case (var new, let queue)? = plan(member, index, source, parent) else {
+    func fail(_ reason: String) -> Int {
       flows.update(member: index, of: id, &output) {
-        ($0.status, $0.state, $0.reason) = (.ended, .failed, obstacle ?? FlowReason.jobUnavailable)
+        ($0.status, $0.state, $0.reason) = (.ended, .failed, reason)
       }
       return 0
+    }
+    if conditionHolds(of: member, in: id) == nil { return fail(FlowReason.outputMissing) }
+    if !member.rule.forEach.isEmpty, !member.hasList {
+      return fail(member.reason.isEmpty ? FlowReason.notAList : member.reason)
+    }
+    guard case (var new, let queue)? = plan(member, index, source, parent) else {
+      return fail(FlowReason.jobUnavailable)
     }
     // The job's earlier executions are being cancelled because it was deleted. This run continues
     // when they have ended.
@@ -46,7 +47,7 @@ extension StateMachine {
     (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
     (options.plan, options.run) = (member.inner, source.options.run)
     new.options.flow = options
-    if source.isWholeRun { addOutputs(toParametersOf: &new) }
+    if source.isWholeRun, !addOutputs(toParametersOf: &new) { return fail(FlowReason.outputDenied) }
     if source.isWholeRun, member.kind != .children, resolveFlow(of: new).kind == .children,
       options.siteOwner != .none || options.isCommandStep && !options.staysOnHost
     {

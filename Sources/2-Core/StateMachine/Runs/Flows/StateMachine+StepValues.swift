@@ -109,10 +109,12 @@ extension StateMachine {
     flows.update(top, &output) { $0.size.bytes += outputs.values.textBytes - before }
   }
 
+  private typealias Input = (output: Label, isSafe: Bool, writer: FlowMember, flow: RecordID)
+
   /// Returns the outputs that reach a part, in order of precedence. `isSafe` is false for a name such as
   /// PGHOST, with which another job could redirect the part's secrets. No list covers all such names, but
   /// POSIX leaves those in lower case to applications.
-  private func inputs(of part: FlowOptions, job: String) -> [(output: Label, isSafe: Bool)] {
+  private func inputs(of part: FlowOptions, job: String) -> [Input] {
     guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
     else { return [] }
     let (members, outer) = (flow.members, inputs(of: flow.source.options, job: job))
@@ -127,30 +129,36 @@ extension StateMachine {
       let branch = Set(undone + undone.flatMap(members.ancestors))
       earlier.removeAll { !branch.contains($0) && !members[$0].rule.isCleanup }
     }
-    return (earlier.filter(undone.contains) + earlier).map { members[$0] }.flatMap { writer in
-      writer.outputs.map { ($0, writer.job == job || $0.key == $0.key.lowercased()) }
+    return (earlier.filter(undone.contains) + earlier).map { members[$0] }.flatMap { step in
+      step.outputs.map { ($0, step.job == job || $0.key == $0.key.lowercased(), step, part.parent) }
     } + outer
   }
 
   /// Gives outputs to the parameters of a step's job that would otherwise get their defaults. As part of
   /// the payload, the values are validated, and keys and approvers see them.
-  func addOutputs(toParametersOf new: inout NewExecution) {
+  /// - Returns: false if a value comes from another module's job, whose operators have no rights here.
+  func addOutputs(toParametersOf new: inout NewExecution) -> Bool {
     guard let part = new.options.flow, !part.isCommandStep, !part.step.isEmpty,
-      let own = new.version.flatMap({ parameters(ofVersion: $0) })
-    else { return }
-    let outputs = inputs(of: part, job: jobs[job: new.job].name).filter(\.isSafe).map(\.output)
-    let values = own.all.compactMap { parameter in
-      outputs.first { $0.key == parameter.name }.map {
-        JSON.Member($0.key, (try? parameter.value(of: $0.value)) ?? .string($0.value))
+      let slot = new.version, let own = parameters(ofVersion: slot),
+      own.values(in: new.payload) != nil, var root = JobParameters.members(of: new.payload)
+    else { return true }
+    let outputs = inputs(of: part, job: jobs[job: new.job].name).filter(\.isSafe)
+    let (isEvent, module) = (JobParameters.isEvent(root), jobs[version: slot].definition.module)
+    let given = isEvent ? root.value(named: "payload")?.objectMembers ?? [] : root
+    var (all, isPermitted) = (given, true)
+    for parameter in own.all where given.value(named: parameter.name) == nil {
+      guard let input = outputs.first(where: { $0.output.key == parameter.name }) else { continue }
+      let writer = version(ofPart: input.writer.job, in: input.flow, isCleanup: true)
+      let (text, origin) = (input.output.value, writer.map { jobs[version: $0].definition.module })
+      if !access.isOn || input.writer.rule.isCommand || origin == module {
+        all.append(JSON.Member(parameter.name, (try? parameter.value(of: text)) ?? .string(text)))
+      } else if part.fanOut == nil {  // Each item is checked later, and may have its own value.
+        isPermitted = false
       }
     }
-    guard !values.isEmpty, var root = JobParameters.members(of: new.payload) else { return }
-    if !JobParameters.isEvent(root) {
-      root = root.addingMissing(values)
-    } else if let inner = root.value(named: "payload"), own.values(in: new.payload) != nil {
-      root.set("payload", to: .object((inner.objectMembers ?? []).addingMissing(values)))
-    }
-    new.payload = Bytes(JSON.object(root).encoded.utf8)
+    if isEvent { root.set("payload", to: .object(all)) } else { root = all }
+    if all.count > given.count { new.payload = Bytes(JSON.object(root).encoded.utf8) }
+    return isPermitted
   }
 
   /// Adds the outputs of all the steps that a part depends on to its environment, which workers of every
@@ -162,7 +170,8 @@ extension StateMachine {
     guard !outputs.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
     let parameters = parameters(ofVersion: executions[slot].version)?.names ?? []
     var taken = Set(job.variableNames + parameters)
-    for (one, isSafe) in outputs where VariableName.problem(of: one.key, kind: "output") == nil {
+    for (one, isSafe, _, _) in outputs
+    where VariableName.problem(of: one.key, kind: "output") == nil {
       let name = isSafe ? one.key : "CARILLON_INPUT_" + one.key
       if taken.insert(name).inserted { job.environment.append(Label(name, one.value)) }
     }

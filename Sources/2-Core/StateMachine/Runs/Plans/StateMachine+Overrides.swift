@@ -38,8 +38,10 @@ extension StateMachine {
     if let flow = flows[live.id], flow.source.kind == .items {
       let items = flow.members + flow.source.options.plan
       let more = items.count > Self.maxItemsShown ? ["\(items.count) in all"] : []
-      let labels = items.prefix(Self.maxItemsShown).map(\.label) + more
-      add("items", "", labels.joined(separator: ", "))
+      let texts = items.prefix(Self.maxItemsShown).map {
+        FanOutList.label(of: $0.input, maxBytes: 2_000) + ($0.input.count > 2_000 ? "…" : "")
+      }
+      add("items", "", (texts + more).joined(separator: ", "))
     }
     return changes
   }

@@ -12,7 +12,7 @@ struct PlanDetails {
 
   /// Nil for a version that could not be read.
   private var jobs: [Key: Job?] = [:]
-  /// Says that the run's job has changed since the version that the run uses.
+  /// Where the run may differ from what the jobs' current definitions suggest.
   private(set) var notes: [String] = []
 
   init() {}
@@ -25,11 +25,14 @@ struct PlanDetails {
         Methods.JobService.getJobVersion,
         GetJobVersionRequest(job: part.job, version: part.jobVersion))
       jobs.updateValue(revision?.job, forKey: Key(part))
+      if part.job != run.job, plan.parts.count > 2, revision?.job?.parameters != nil {
+        notes = ["the outputs of earlier steps can replace the defaults of a step's job"]
+      }
     }
     let current: Job? = try? await cluster.read(
       Methods.JobService.getJob, GetJobRequest(job: run.job))
     guard let current, current.version > run.jobVersion else { return }
-    notes = [
+    notes += [
       "the run uses version \(run.jobVersion) of \(run.job), "
         + "but the job is at version \(current.version)",
       "to use the newer version, cancel this run and start another",
