@@ -128,9 +128,7 @@ extension StateMachine {
     let target = jobs.directory.target(of: jobs[job: executions[slot].job].id)
     var role = executions[slot].options.approval?.role
     if version.follows(.syncing), role != .admin { role = .approver }
-    return CommandScope([
-      CommandScope.Item(kind: .execution, name: text, target: target, role: role)
-    ])
+    return CommandScope([.init(kind: .execution, name: text, target: target, role: role)])
   }
 
   /// Only an admin may weaken a job's approval rule. Otherwise an operator could remove the rule
@@ -142,9 +140,7 @@ extension StateMachine {
     {
       return []
     }
-    return [
-      CommandScope.Item(kind: .job, name: old.name, target: target(ofJob: old.name), role: .admin)
-    ]
+    return [.init(kind: .job, name: old.name, target: target(ofJob: old.name), role: .admin)]
   }
 }
 

@@ -56,10 +56,8 @@ struct PlanWalk {
     for name in names.sorted(by: { $0.lexicographicallyPrecedes($1) }) { hashed.blob(name) }
 
     let isVisible = isShown && visibility?.shows(job: job.id) == true
-    if isVisible, hasRoom() {
-      add(describing(part, in: row, hosts, onHosts: onHosts, machine))
-    } else if isShown, hasRoom() {
-      add(row)
+    if isShown, hasRoom() {
+      add(isVisible ? describing(part, in: row, hosts, onHosts: onHosts, machine) : row)
     }
     guard depth <= FlowCheck.maxDepth else { return truncate() }
     let prefix = row.path.isEmpty ? "" : row.path + "/"

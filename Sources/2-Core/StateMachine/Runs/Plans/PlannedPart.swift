@@ -69,12 +69,10 @@ extension StateMachine {
 
   /// Returns the hosts on which a part with a target runs, without those that a requeue keeps.
   func plannedHosts(of part: PlannedPart) -> [FlowMember] {
-    let all: [FlowMember]
-    if let slot = part.slot, let flow = flows[part.execution.id] {
-      all = flow.progress.hasMembers ? flow.members : plannedMembers(of: slot, flow.source)
-    } else {
-      all = hostMembers(for: part.hostSearch, part.target ?? Target(), after: [])
+    guard let slot = part.slot, let flow = flows[part.execution.id] else {
+      return hostMembers(for: part.hostSearch, part.target ?? Target(), after: [])
     }
+    let all = flow.progress.hasMembers ? flow.members : plannedMembers(of: slot, flow.source)
     return all.filter { !$0.isKept }
   }
 
