@@ -10,8 +10,7 @@ internal import Units
 final class LeaseCheck {
   private var isChecking = false
   private var waiting: Deque<() -> Void> = []
-  /// The highest token that a stream has cancelled. A cancellation can overtake its lease, and the worker
-  /// then ignores it, so the leases up to this token are checked for every worker.
+  /// The leases up to this token are always checked, because a cancellation may have overtaken them.
   var maxCancelledToken: UInt64 = 0
 
   func inTurn(_ action: @escaping () -> Void) {
