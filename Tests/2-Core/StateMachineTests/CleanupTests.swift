@@ -94,6 +94,29 @@ import Units
     #expect(node.finished(id)?.state == (stopsWork ? .cancelled : .failed))
   }
 
+  @Test(
+    arguments: ["inner job", "inner job optional", "inner job /payload", "hosts"], [false, true])
+  mutating func cancellingAnOuterRunKeepsANestedFailure(part: String, fails: Bool) throws {
+    let steps = ["a", "end always"]
+    if part == "hosts" {
+      node.stepJob("f", steps) { $0.target = Target(mode: .all) }
+    } else {
+      node.stepJob("inner", steps)
+      node.stepJob("f", [part])
+    }
+    let id = try node.newExecution("f") { $0.payload = Bytes("[1]".utf8) }
+    let suffix = part == "hosts" ? "@h" : part.hasSuffix("/payload") ? "=1" : ""
+    let work = try start("a" + suffix)
+    if fails { node.fail(work) } else { node.complete(work) }
+    let cleanup = try start("end" + suffix)
+    try end(id, by: .cancellation)
+    node.complete(cleanup)
+    try node.settleFlows()
+    let isFailure = fails && !part.hasSuffix("optional")
+    #expect(node.finished(id)?.state == (isFailure ? .failed : .cancelled))
+    #expect(node.finished(id)?.isDeadLetter == isFailure)
+  }
+
   @Test mutating func failureOfAnOuterStepSparesANestedRollback() throws {
     node.stepJob("inner", ["a", "undo failure"])
     node.stepJob("f", ["inner job", "b"])

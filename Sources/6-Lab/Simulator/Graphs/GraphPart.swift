@@ -54,6 +54,11 @@ final class GraphPart {
   var hasStarted: Bool { job == nil ? host != nil : planned.contains { $0.hasStarted } }
   var hasFailed: Bool { isCreated && !isActive && end != .completed }
   var isFailure: Bool { hasFailed && (!step.allowFailure || hasFailedCleanup) }
+  var hasFailedWork: Bool {
+    steps.contains {
+      !$0.step.isCleanup && ($0.isActive ? $0.hasFailedWork : $0.isFailure && $0.end != .cancelled)
+    }
+  }
   var hasFailedCleanup: Bool {
     steps.contains { $0.step.isCleanup && $0.isFailure || $0.hasFailedCleanup }
   }

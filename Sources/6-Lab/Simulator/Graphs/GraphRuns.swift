@@ -102,9 +102,7 @@ package final class GraphRuns {
       let part = any.run.end == nil && random.happens(600) ? any.run : any
       history.append("cancel \(part.name)")
       part.isCancelled = true
-      part.hadFailed = part.steps.contains {
-        !$0.step.isCleanup && $0.isFailure && $0.end != .cancelled
-      }
+      part.hadFailed = part.hasFailedWork
       apply(.cancelExecution, CancelExecutionRequest(execution: part.id).encoded())
     case 8..<13:
       guard let host = random.pick(live.compactMap(\.host)), let session = sessions[host] else {

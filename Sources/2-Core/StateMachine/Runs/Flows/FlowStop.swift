@@ -19,14 +19,6 @@ extension Flow {
 
   var hasFailedCleanup: Bool { members.contains(where: \.hasFailedCleanup) }
 
-  /// Whether an ordinary step has failed the run, and no ordinary step will continue.
-  var isCleaningUpAfterFailure: Bool {
-    guard source.isWholeRun, source.kind == .steps, source.policy != .ignore else { return false }
-    let work = members.filter { !$0.rule.isCleanup }
-    return work.contains { $0.isFailure && $0.state != .cancelled }
-      && (source.policy == .failParent || work.allSatisfy(\.isOver))
-  }
-
   /// The outcome so far, which cleanup steps receive.
   var outcome: ExecutionState {
     guard let stop = progress.stop else {

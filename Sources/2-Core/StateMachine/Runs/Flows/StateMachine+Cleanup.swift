@@ -22,8 +22,8 @@ extension StateMachine {
         let above = flows[flow.source.options.parent]?.progress.stop
         if state != .cancelled || flow.outcome == .failed { stop.outcome = .failed }
         if state == .timeout || above?.outcome == .timeout { stop.outcome = .timeout }
-        // A cancellation that stops no work must not hide the failure from alerts and dead letters.
-        if state == .cancelled, !stop.letsStepsFinish, flow.isCleaningUpAfterFailure {
+        // A cancellation during a rollback must not hide the failure from alerts and dead letters.
+        if state == .cancelled, !stop.letsStepsFinish, isCleaningUpAfterFailure(id) {
           (stop.state, stop.reason) = (.failed, FlowReason.childFailed)
         }
       } else if stop.letsStepsFinish {
@@ -48,6 +48,20 @@ extension StateMachine {
     guard stop.state != state || stop.reason != reason else { return false }
     finish(slot, stop.state, reason: stop.reason, last: last, &output)
     return true
+  }
+
+  /// Returns whether an ordinary step has failed a flow and no ordinary step will continue, or the same
+  /// holds for a nested flow whose failure will fail this one.
+  private func isCleaningUpAfterFailure(_ id: RecordID) -> Bool {
+    guard let flow = flows[id], flow.source.isWholeRun, owesCleanup(id) else { return false }
+    if let stop = flow.progress.stop { return stop.state != .cancelled }
+    guard flow.source.kind != .children, flow.source.policy != .ignore else { return false }
+    let work = flow.members.filter { !$0.rule.isCleanup }
+    let isWorkOver = flow.source.policy == .failParent || work.allSatisfy(\.isOver)
+    return work.contains {
+      if $0.status != .open { return isWorkOver && $0.isFailure && $0.state != .cancelled }
+      return !$0.rule.allowsFailure && isCleaningUpAfterFailure($0.execution)
+    }
   }
 
   /// Returns whether a cleanup step at any depth has yet to end, or to pass its failure up to this flow.
