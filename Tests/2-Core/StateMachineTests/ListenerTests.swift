@@ -133,6 +133,24 @@ import Units
     #expect(node.stopReasons == ["COALESCING_FULL"])
   }
 
+  @Test(arguments: [10, 11] as [UInt32])
+  func droppedEventRaisesAnAlertUntilANewerRunHasEnded(version: UInt32) throws {
+    var node = SingleNode(version: version)
+    #expect(node.listen(#""notify":{"to":["ops@example.org"]}"#).failure == nil)
+    node.send(.updateQueue, UpdateQueueRequest(queue: Queue(name: "default", depthLimit: 1)))
+    let session = node.session()
+    for _ in 0..<3 { try node.changeVM() }
+    #expect(node.stopReasons == ["QUEUE_FULL", "QUEUE_FULL"])
+    try node.continueReloaded()
+    for alerts in [["late"], ["late", "recovered"]] {
+      let grants = node.dispatch([session])
+      node.complete(try #require(grants.first))
+      node.tick(after: .seconds(1))
+      #expect(node.alerts == (version == 11 ? alerts : []))
+      try node.changeVM()
+    }
+  }
+
   @Test(arguments: [(0, 1, "REENTRY"), (2, 3, "REENTRY"), (9, 5, "CHAIN_BUDGET")], [true, false])
   func loopEndsAtItsLimit(limit: (Int, Int, String), delays: Bool) throws {
     let (reenter, expected, reason) = limit

@@ -295,7 +295,7 @@ public struct VersionRule: Sendable {
   public static let incidents = VersionRule(since: .v11)
   /// The operators are notified of the cluster's findings, and a withheld heartbeat is recorded.
   public static let operators = VersionRule(since: .v11)
-  /// Hosts that a fleet run leaves out, and runs that skip their work, are recorded and reported.
+  /// Left-out hosts, runs that skip their work, and dropped events are recorded and reported.
   public static let omittedWork = VersionRule(since: .v11)
   /// Logs can move to a bucket.
   public static let logBuckets = VersionRule(since: .v11)

@@ -72,6 +72,7 @@ extension NoticeContent {
     (execution, host, isReminder) = (notice.execution, notice.host, notice.reminder)
     if notice.kind == .failed { step = notice.health?.step ?? "" }
     (reason, incident) = (notice.health?.reason ?? .unspecified, notice.incident)
+    if notice.health?.detail == "EVENT" { reason = .unspecified }  // No scheduled run was missed.
     hasPausedSchedule = reason == .lastRunFailed && notice.health?.subject.isEmpty == false
     if notice.kind == .recovered {
       resolution = ["DELETED": "deleted", "STOPPED": "stopped permanently"][notice.reason]

@@ -74,7 +74,18 @@ extension StateMachine {
     _ listener: Listener, _ event: EventRecord, _ reason: String, leftOut: Int = 1,
     _ output: inout ApplyOutput
   ) {
-    guard entry.room > 1, let job = jobs.slot(of: listener.job) else { return }
+    guard let job = jobs.slot(of: listener.job) else { return }
+    // These two reasons are intended, whereas the others lose work.
+    if version.follows(.omittedWork), reason != "REENTRY", reason != "NOT_FROM_RUNTIME" {
+      var (watch, drop) = (
+        noticeState.watches[listener.job], MissedRuns(schedule: .none, since: time)
+      )
+      drop.add(1 + (watch.misses.first { $0.cause == .event }?.count ?? 0), .event, isSerious: true)
+      watch.misses = [drop] + watch.misses.filter { $0.cause != .event }
+      noticeState.watches.set(watch, of: listener.job, &output)
+      checkSoon(job, &output)
+    }
+    guard entry.room > 1 else { return }
     var text = JSONText()
     text.member("listener", jobs[job: job].name)
     text.member("event", event.id)

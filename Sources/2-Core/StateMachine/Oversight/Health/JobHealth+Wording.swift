@@ -226,6 +226,11 @@ extension JobHealth {
     case "MISSED":
       let check = "Check whether the job has caught up with 'clusterctl job get \(job)'."
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
+    case "EVENT":
+      let find = "Find the events with 'clusterctl event list --system --name listener.stopped'"
+      return (
+        "A limit kept \(count) of the job's events from starting it", find + ", and replay them."
+      )
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",

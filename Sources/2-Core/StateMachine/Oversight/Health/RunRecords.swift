@@ -80,7 +80,7 @@ struct PartFailure: Hashable, Sendable {
 /// therefore stays overdue, instead of alternating between alert and recovery.
 struct MissedRuns: Hashable, Sendable {
   enum Cause: UInt8, Sendable, CaseIterable {
-    case overlap, missed, queueFull, replaced, waiting
+    case overlap, missed, queueFull, replaced, waiting, event
 
     var name: String {
       switch self {
@@ -89,6 +89,7 @@ struct MissedRuns: Hashable, Sendable {
       case .queueFull: "QUEUE_FULL"
       case .replaced: "REPLACED"
       case .waiting: "WAITING"
+      case .event: "EVENT"
       }
     }
   }

@@ -22,7 +22,7 @@ extension StateMachine {
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
     var watch = noticeState.watches[schedules[position].job]
-    watch.misses.removeAll { schedules.index(of: $0.schedule) == nil }
+    watch.misses.removeAll { $0.cause != .event && schedules.index(of: $0.schedule) == nil }
     let id = schedules[position].id
     if !watch.misses.contains(where: { $0.schedule == id }),
       watch.misses.count < StateMachine.maxSchedulesWithMisses
@@ -110,6 +110,7 @@ extension StateMachine {
   /// Clears the missed runs that a completed or failed run has made up for.
   func forgetMissedRuns(after ended: LiveExecution, in watch: inout JobWatch) {
     watch.misses = watch.misses.compactMap { misses in
+      if misses.cause == .event { return ended.created > misses.since ? nil : misses }
       guard let index = schedules.index(of: misses.schedule) else { return nil }
       guard misses.schedule == ended.schedule else {
         // A manual run does not help a schedule whose own run is still hanging.

@@ -61,11 +61,10 @@ extension StateMachine {
             ? nil : watch.failure?.incident?.run ?? statistics.lastFailure.execution))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
-      guard let index = schedules.index(of: misses.schedule), schedules[index].isActive else {
-        continue
-      }
+      let index = schedules.index(of: misses.schedule)
+      guard index.map({ schedules[$0].isActive }) ?? (misses.cause == .event) else { continue }
       // A cancelled flow blocks its schedule through the parts that have not stopped yet.
-      let other = misses.isRecentlyOverdue ? occupant(of: index)?.id : nil
+      let other = misses.isRecentlyOverdue ? index.flatMap { occupant(of: $0)?.id } : nil
       let slot = other.flatMap(firstLiveSlot(under:))
       let blocking = slot.map { executions[$0].id }
       found.append(

@@ -6,7 +6,7 @@ extension JobProblem {
   var isSymptom: Bool {
     switch reason {
     case .waitingTooLong, .noRecentSuccess, .successMissing: true
-    case .runsSkipped: detail != MissedRuns.Cause.queueFull.name
+    case .runsSkipped: ![MissedRuns.Cause.queueFull, .event].map(\.name).contains(detail)
     case .lastRunFailed: kind == .didNotStart
     default: false
     }

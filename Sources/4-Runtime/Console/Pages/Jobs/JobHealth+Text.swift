@@ -31,6 +31,7 @@ extension JobHealth {
     case .lastRunFailed: "Open the execution, fix the cause, and run the job again."
     case .runningTooLong:
       "Cancel the run if it is hanging. Otherwise, edit the job to allow more time."
+    case .runsSkipped where detail == "EVENT": "Replay the events that listener.stopped names."
     case .runsSkipped where !execution.isEmpty:
       "Open the blocking execution, and cancel it if it is hanging."
     case .runsSkipped, .noRecentSuccess, .successMissing:
