@@ -57,13 +57,9 @@ extension StateMachine {
     newEvents.reserveCapacity(drafts.count)
     for index in drafts.indices {
       let draft = drafts[index]
-      var new = NewEvent()
-      new.name = draft.name
-      new.source = draft.source
-      new.key = draft.key
-      new.payload = draft.payload
-      new.contentType = draft.contentType
-      new.headers = draft.headers
+      var new = NewEvent(
+        name: draft.name, source: draft.source, key: draft.key, payload: draft.payload,
+        contentType: draft.contentType, headers: draft.headers)
       try Bounds.check(text: draft.source, "\(path)[\(index)].source", 256)
       try Bounds.check(text: draft.key, "\(path)[\(index)].key", ReportRules.maxEventKeyBytes)
       try Bounds.check(text: draft.contentType, "\(path)[\(index)].content_type", 255)

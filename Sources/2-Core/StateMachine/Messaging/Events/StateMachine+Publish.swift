@@ -43,10 +43,7 @@ extension StateMachine {
       if let refusal = refuse(newEvents[index], origin, at: path(index), &needs) { return refusal }
     }
     for (index, followUp) in followUps.enumerated() {
-      guard let job = jobs.slot(nameOrID: followUp.job) else {
-        return .unknownReference("follow_ups[\(index)].job", kind: .job, name: followUp.job)
-      }
-      guard !jobs[job: job].isDeleting else {
+      guard let job = jobs.slot(nameOrID: followUp.job), !jobs[job: job].isDeleting else {
         return .unknownReference("follow_ups[\(index)].job", kind: .job, name: followUp.job)
       }
       if UInt64(followUp.payload.count) > settings.payloadLimit {
@@ -157,10 +154,7 @@ extension StateMachine {
     _ name: String, key: String, _ text: JSONText, principal: String = "",
     _ output: inout ApplyOutput
   ) {
-    var new = NewEvent()
-    new.name = name
-    new.key = key
-    new.payload = text.closed()
+    let new = NewEvent(name: name, key: key, payload: text.closed())
     publish(new, EventOrigin(source: StateMachine.systemSource, principal: principal), &output)
   }
 
@@ -179,10 +173,7 @@ extension StateMachine {
       text.member("parent", parent)
     }
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
-    var new = NewEvent()
-    new.name = name ?? state.eventName
-    new.key = job
-    new.payload = text.close()
+    let new = NewEvent(name: name ?? state.eventName, key: job, payload: text.close())
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id,
       chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot,

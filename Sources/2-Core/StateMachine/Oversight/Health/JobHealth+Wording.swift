@@ -227,10 +227,9 @@ extension JobHealth {
       let check = "Check whether the job has caught up with 'clusterctl job get \(job)'."
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":
-      let find = "Find the events with 'clusterctl event list --system --name listener.stopped'"
-      return (
-        "A limit kept \(count) of the job's events from starting it", find + ", and replay them."
-      )
+      let list = "'clusterctl event list --system --name listener.stopped'"
+      let what = "The job missed \(count) of its events because of a full queue or another limit"
+      return (what, "Find the events with \(list), and replay them.")
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",
