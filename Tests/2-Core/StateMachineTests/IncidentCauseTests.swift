@@ -142,6 +142,19 @@ import Units
     #expect(inbox.last?.incident?.id == "hosts/db1")
   }
 
+  @Test func runThatIsLostWithItsHostIsAnnouncedOnlyOnce() {
+    var inbox = Inbox()
+    let session = inbox.node.worker(on: "db1", ["host": "db1"]) { $0.name = "db1" }
+    inbox.node.edit("a", "retry") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
+    _ = inbox.node.enqueue("a")
+    #expect(inbox.node.dispatch([session]).count == 1)
+    let loss = SessionLostCommand(session: session, term: inbox.node.term, overdue: .seconds(1))
+    inbox.node.propose(.sessionLost, loss.encoded())
+    #expect(inbox.wait() == [.failed])
+    inbox.node.edit("a", "timeouts") { $0.timeouts = Timeouts(withoutContact: .minutes(10)) }
+    #expect(inbox.wait(.hours(2)) == [])
+  }
+
   @Test func newValueOfAURLSecretIsANewDestination() {
     func secret(_ byte: UInt8) -> Secret {
       let value = SealedValue(key: KeyID(1), box: Bytes(repeating: byte, count: 40))

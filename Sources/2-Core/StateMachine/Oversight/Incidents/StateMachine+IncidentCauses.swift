@@ -54,6 +54,9 @@ extension StateMachine {
       return begun.first { $0.reason == .workerLost && $0.execution == problem.execution }
         .map { IncidentID(.hosts, $0.host) } ?? own
     case .lastRunFailed where problem.detail == "ATTEMPT_LOST":
+      // A loss can be announced before its host counts as away, and must not be announced again.
+      let known = noticeState.incidents.sources[id]?.deliveries.filter { $0.phase == .open } ?? []
+      if known.contains(where: { $0.kind == .failed && $0.incident == own }) { return own }
       return isUnavailable(host: problem.host) || earlier.contains(host) ? host : own
     case .lastRunFailed where noticeState.watches[id].failure?.attempt == 0:
       // No attempt has failed, so the run has given up waiting for a host.
