@@ -8,8 +8,14 @@ enum IncidentForms {
   static func acknowledge(_ visit: RequestContext) async throws -> Form {
     let (id, isUndo) = (visit.input["incident"], visit.input["undo"] == "true")
     let verb = isUndo ? "Resume reminders" : "Acknowledge"
-    var form = Form(
-      "\(verb)\(isUndo ? " of" : "") incident \(id)", isUndo ? [] : [note], visit, back: .incidents)
+    let request = ListIncidentsRequest(job: id.hasPrefix("job/") ? String(id.dropFirst(4)) : "")
+    let list: ListIncidentsResponse = try await visit.read(
+      Methods.NoticeService.listIncidents, request)
+    let problem = list.incidents.first { $0.id == id && !$0.job.isEmpty }?.summary ?? ""
+    let seen = Field.hidden("_problem", FormValues.fingerprint(problem))
+    // Only the first submission is checked, because a job's error may change all the time.
+    let fields = isUndo ? [] : visit.purpose == .view ? [note, seen] : [note]
+    var form = Form("\(verb)\(isUndo ? " of" : "") incident \(id)", fields, visit, back: .incidents)
     form.about =
       isUndo
       ? "The acknowledgement is withdrawn, and all recipients are reminded of the incident again."
@@ -18,6 +24,10 @@ enum IncidentForms {
       .flag("undo", if: isUndo)
     return form.submits(verb, done: isUndo ? "Reminders resumed." : "Incident acknowledged.") {
       values in
+      if !problem.isEmpty, let shown = visit.input.value(seen.name), shown != seen.initial {
+        let text = "The problem has changed. Submit again to acknowledge it: \(problem)"
+        throw Failure(.failedPrecondition, .fieldInvalid, text)
+      }
       try await visit.perform(
         Methods.NoticeService.acknowledgeIncident,
         AcknowledgeIncidentRequest(incident: id, note: values.text("note"), undo: isUndo))
