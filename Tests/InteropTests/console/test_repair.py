@@ -99,6 +99,7 @@ class Repair(ConsoleTest):
         self.create("migrate", steps=[{"name": "work", "command": "sleep 600"}])
         run = self.site.enqueue("migrate")
         self.first("job = migrate AND state = RUNNING")
+        self.assertRegex(self.site.ctl("execution", "list", "--job", "migrate"), "– +running ")
         later = self.site.enqueue("migrate", delay="3600s")
         for page in "/", "/executions":
             self.open(page)

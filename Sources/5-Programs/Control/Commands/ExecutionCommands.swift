@@ -57,8 +57,8 @@ enum ExecutionText {
     if let duration = execution.duration { return TimeText.duration(duration) }
     switch execution.state {
     case .running,
-      .blocked where execution.waiting?.reason == .children && execution.startTime != nil:
-      return execution.startTime.map { TimeText.duration(now - $0) } ?? "–"
+      .blocked where execution.waiting?.reason == .children:
+      return execution.startTime.map { TimeText.duration(now - $0) } ?? "running"
     case .pending, .delayed, .blocked:
       return execution.createTime.map { "waiting \(TimeText.duration(now - $0))" } ?? "–"
     default: return "–"
