@@ -124,6 +124,21 @@ class Content(NoticeCase):
         self.assertNotEqual(listed["execution"], run)
         self.ctl("job get two-steps", f"'clusterctl execution requeue {run}'")
 
+    def test_the_job_of_a_step_advises_a_requeue_of_the_failed_flow(self):
+        self.ctl("job create piece --command false --retries 0 --notify piece@example.org")
+        self.ctl("job create whole --step piece")
+        run = self.execute("whole")
+        self.delivered("job=piece&recipient=piece@example.org")
+        (mail,) = [one for one in self.mail.mails if one.recipients == ["piece@example.org"]]
+        self.assertIn(f"'clusterctl execution requeue {run}'", mail.text)
+        self.assertNotIn(f"/executions/{run}", mail.text)
+
+    def test_no_requeue_is_advised_for_a_flow_that_allows_the_failure(self):
+        self.ctl("job create optional --step 'a -- false' --retries 0")
+        self.ctl("job create tolerant --step 'optional allow-failure'")
+        run = self.api.ok("POST", "/jobs/tolerant/execute", {"wait": True})["id"]
+        self.assertNotIn(f"requeue {run}", self.ctl("job get optional", "failed in step"))
+
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"
         # Without a mail server, all of them wait together.

@@ -146,7 +146,9 @@ extension JobNotice {
   }
 
   fileprivate var consolePath: String {
-    if !execution.isEmpty { return "/executions/\(failedFlow ?? execution)" }
+    // Without a failed step, the flow may belong to another job, which the recipient may not see.
+    if let failedFlow, health?.step != "" { return "/executions/\(failedFlow)" }
+    if !execution.isEmpty { return "/executions/\(execution)" }
     if !job.isEmpty { return "/jobs/\(job)" }
     return incident == nil ? "/jobs" : "/incidents"
   }

@@ -39,7 +39,8 @@ extension JobHealth {
     case .lastRunFailed:
       let runs = count > 1 ? "\(count) runs in a row have failed. The last one" : "The last run"
       // `clusterctl run` would lose the parameters, the host and the scheduled time of the failed run.
-      let again = "repeat the failed work with 'clusterctl execution requeue \(flow ?? execution)'"
+      let verb = flow == nil ? "repeat the failed work" : "if the whole run has failed, resume it"
+      let again = "\(verb) with 'clusterctl execution requeue \(flow ?? execution)'"
       guard detail != "EXPIRED" else {
         return (
           "\(runs) expired before it could start",
@@ -54,13 +55,11 @@ extension JobHealth {
         default: "failed"
         }
       // A run without a host never had an attempt: it is a parent whose members could not run.
-      let look =
-        host.isEmpty
-        ? "Inspect the run with 'clusterctl execution get"
-        : "Read the run's log with 'clusterctl logs"
+      let (look, command) =
+        host.isEmpty ? ("Inspect the run", "execution get") : ("Read the run's log", "logs")
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
-        "\(look) \(execution)', fix the cause, and \(again)."
+        "\(look) with 'clusterctl \(command) \(execution)', fix the cause, and \(again)."
       )
     case .runningTooLong where detail == "REPORT":
       return (

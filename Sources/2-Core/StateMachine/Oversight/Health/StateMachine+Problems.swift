@@ -43,6 +43,8 @@ extension StateMachine {
       let statistics = jobs[job: job].counts.statistics
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
       let part = watch.failure?.part ?? .none
+      // A flow that allows the failure completes, so its requeue would repeat every step.
+      let outer = watch.failure?.incident.flatMap { $0.isAllowed ? nil : $0.run }
       let threshold = version.follows(.incidents) ? ownNotifyPolicy(of: job)?.afterFailures ?? 0 : 0
       let isHostAbsent = version.follows(.incidents) && watch.failure?.absentHost != nil
       let ofSchedule = watch.failedSchedules.count { $0 == watch.failedSchedules.last }
@@ -57,8 +59,7 @@ extension StateMachine {
           count: max(statistics.history.failures, 1),
           detail: watch.failure?.reason ?? lastState.name, step: watch.failure?.step ?? "",
           host: isHostAbsent ? "" : watch.failure?.host ?? "",
-          flow: part == .none
-            ? nil : watch.failure?.incident?.run ?? statistics.lastFailure.execution))
+          flow: outer ?? (part == .none ? nil : statistics.lastFailure.execution)))
     }
     for misses in watch.misses where misses.isOverdue && isInService(job) {
       let index = schedules.index(of: misses.schedule)
