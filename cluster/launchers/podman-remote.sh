@@ -2,7 +2,7 @@
 # The first process of a container, after remote.sh. The launcher defines `start`, which becomes the command.
 # When this process exits, the kernel kills all others.
 
-folder=/dev/shm/carillon
+folder=/dev/shm/carillon collectors=''
 
 find_left() {
   left=''
@@ -14,6 +14,9 @@ find_left() {
       read -r pid line <"$file" || continue
       # The parent is 0 for this process, and for those of `podman exec`.
       case ${line##*) } in Z* | ?' 0 '*) continue ;; esac
+      for collector in $collectors; do
+        case "$pid ${line##*) }" in "$collector "* | "$pid "?" $collector "*) continue 2 ;; esac
+      done
       [ "$pid" = "$guard" ] || [ "$pid" = "$monitor" ] || left="$left $pid"
     done
     [ -z "$left" ] || return 0
@@ -45,7 +48,7 @@ start_monitor() (
     read -r monitor _ </proc/self/stat
     echo "$monitor" >$folder/monitor
     kill -KILL "$parent"
-    [ -e $folder/interrupted ] || (exec 2>&8 7<&- 8>&- && start $folder)
+    [ -e $folder/interrupted ] || (exec 2>&8 5>&- 7<&- 8>&- && start $folder)
     # An empty file can be created even if the command has filled /dev/shm.
     true >$folder/status-$?
     kill -USR1 $$
@@ -78,8 +81,35 @@ is_out_of_memory() {
   return 1
 }
 
+# Prints the ID of a process whose standard input is a new pipe. An image need not have mkfifo.
+# shellcheck disable=SC2216
+hold_pipe() {
+  : | exec sleep 600 >/dev/null &
+  echo $!
+}
+
+open_reports() {
+  set -- "$(hold_pipe)" "$(hold_pipe)"
+  # The collectors must survive the signals for the command, which can still report while it stops.
+  trap '' HUP TERM USR1 USR2
+  start_collectors "/proc/$1/fd/0" "/proc/$2/fd/0"
+  trap - HUP TERM USR1 USR2
+  kill -KILL "$@"
+  collectors="$events_collector $result_collector"
+  exec 3>&5
+}
+
+close_reports() {
+  # A trapped signal would end the wait for a collector, and other output could split a record.
+  trap '' TERM USR1 PIPE
+  [ "$state" != left ] || for pid in $left; do kill -KILL "$pid"; done
+  end_collectors
+}
+
+# run as-records|directly|never: the argument says how descriptors 3 and 4 reach the worker.
 run() {
   mkdir -m 700 $folder || return
+  [ "$1" != as-records ] || open_reports
   exec 7<&0 2>/dev/null
   trap interrupt TERM
   trap : USR1
@@ -89,7 +119,10 @@ run() {
   await_command
   send_outputs
   settle
+  [ -z "$collectors" ] || close_reports || state=lost
   ! is_out_of_memory || record out_of_memory
+  # A lost report may have failed the attempt, so the exit code alone is not its outcome.
+  [ "$state" != lost ] || return 69
   report_end "$status" "$state"
   while [ "$state" = kept ] && find_left; do sleep 1; done
   return "$status"

@@ -38,9 +38,7 @@ send_outputs() {
 
 # report_end STATUS clean|kept|left
 report_end() {
-  for kind in result events outputs; do
-    [ ! -f "$folder/$kind" ] || record_lines $kind <"$folder/$kind"
-  done
+  [ ! -f "$folder/outputs" ] || record_lines outputs <"$folder/outputs"
   record end "$1 $2"
 }
 

@@ -86,7 +86,7 @@ start_command() (
   # `stop` sees the open pipes from now on.
   ! has_stop_mark -d || exit
   exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
-    sh "$folder" "$boot" "$(stat_field $$ 6) $audit"
+    sh "$folder" "$boot" "$(stat_field $$ 6) $audit" 3>>"$folder/result" 4>>"$folder/events"
 )
 
 # prepare SCRIPT

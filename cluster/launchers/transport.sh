@@ -26,7 +26,7 @@ copy_to() {
 begin_script() {
   printf '{ id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" \
     "$(quote "${CARILLON_BACKGROUND_MODE:-}")"
-  (cd "${0%/*}" && cat remote.sh "$@")
+  (cd "${0%/*}" && cat remote.sh collectors.sh "$@")
 }
 
 # start_script [VARIABLE]: prints a script that recreates the job's input, files and variables in another
@@ -64,7 +64,6 @@ start_script() {
     fi
   done
   [ -z "${CARILLON_OUTPUT:-}" ] || echo 'export CARILLON_OUTPUT="$1/outputs"; : >"$CARILLON_OUTPUT"'
-  [ "$descriptors_travel" != as-records ] || echo 'exec 3>>"$1/result" 4>>"$1/events"'
   [ "$descriptors_travel" = never ] || echo 'export CARILLON_RESULT_FD=3 CARILLON_EVENTS_FD=4'
   exec_command
 }

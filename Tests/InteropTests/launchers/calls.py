@@ -34,6 +34,7 @@ class Call:
             shutil.chown(path, attempt.caller)
         variables = attempt.variables | variables | {k: folder / v for k, v in places.items()}
         command = [*as_user(attempt.caller), *(f"CARILLON_{k}={v}" for k, v in variables.items())]
+        command += attempt.environment
         keeps_locally = (attempt.launcher, variables.get("BACKGROUND_MODE")) == ("podman", "keep")
         result = "" if keeps_locally else "3>result"
         command += "sh", "-c", f'exec "$@" <input >out 2>err {result} 4>lines', "sh"
@@ -73,6 +74,7 @@ class Attempt:
     def __init__(self, launcher, command, key="", input=b"", caller="worker", **settings):
         self.launcher, self.key, self.input, self.caller = launcher, key, input, caller
         self.id, self.sleep = secrets.token_hex(16), f"/bin/sleep {next(numbers)}"
+        self.environment = []
         self.variables = dict.fromkeys(("DIRECTORY", "DESCRIPTORS", "CLEAN"), "")
         self.variables |= dict.fromkeys(
             ("LAUNCH_ID", "IDEMPOTENCY_KEY", "VAR_CARILLON_EXECUTION"), self.id

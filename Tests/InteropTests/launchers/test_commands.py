@@ -4,6 +4,7 @@ import json
 import os
 import signal
 import socket
+import subprocess
 import unittest
 from functools import cache
 from pathlib import Path
@@ -132,6 +133,40 @@ class Podman(Commands, unittest.TestCase):
         Call(Attempt("podman", "", caller="app"), "check", {}).expect(
             69, error="podman does not work"
         )
+
+
+class RemotePodman(unittest.TestCase):
+    """Like Docker, a Podman service cannot pass descriptors. The image has no mkfifo."""
+
+    @classmethod
+    def setUpClass(cls):
+        path = TOP / "worker/podman.sock"
+        cls.url = f"unix://{path}"
+        command = *servers.as_user("worker"), "podman", "system", "service", "-t0", cls.url
+        service = subprocess.Popen(command, cwd="/", start_new_session=True)
+        cls.addClassCleanup(service.wait)
+        cls.addClassCleanup(os.killpg, service.pid, signal.SIGTERM)
+        eventually("the service listens", path.exists)
+
+    def attempt(self, command, **settings):
+        attempt = Podman.attempt(self, command, **settings)
+        attempt.environment = [f"CONTAINER_HOST={self.url}"]
+        return attempt
+
+    def test_reopening_a_descriptor_keeps_the_earlier_reports(self):
+        command = """printf '[1,' >/dev/fd/3; printf '2]' >/dev/fd/3
+            echo '{"unfinished": "half"}' >/dev/fd/4; echo '{"final": true}' >/dev/fd/4"""
+        call = self.attempt(command, user="1000").run().expect()
+        report = {"unfinished": "half", "final": True}
+        self.assertEqual((call.result, call.report, call.log), ("[1,2]\n", report, ""))
+
+    def test_progress_arrives_at_once_and_a_stopping_command_can_report(self):
+        command = """stop() { echo '{"error": "stopped"}' >&4; exit; }; trap stop TERM
+            SLEEP & echo '{"progress": 5}' >&4; wait"""
+        call = self.attempt(command).run()
+        eventually("the progress", lambda: call.read("lines"))
+        call.signal(signal.SIGTERM).expect(143)
+        self.assertEqual(call.report, {"progress": 5, "error": "stopped"})
 
 
 class SSH(Commands, unittest.TestCase):
