@@ -69,6 +69,12 @@ class AbsentHosts(NodeCase):
             host("import", str(inventory), *flags, "--no-wait")
             options = self.api.ok("GET", "/hosts/far")["connection"]["options"]
             self.assertEqual(options, {"host": HOST, "port": "2"} | expected)
+        for become in {"become": "app"}, {}:
+            host("import", str(inventory), "--with", "become=root", "--no-wait")
+            host("update", "far", "--with", f"become={become.get('become', '')}", "--no-wait")
+            host("import", str(inventory), "--no-wait")
+            options = self.api.ok("GET", "/hosts/far")["connection"]["options"]
+            self.assertEqual(options, {"host": HOST, "port": "2"} | become)
 
         exported = host("export")
         file.write_text(exported)

@@ -21,7 +21,10 @@ struct HostFlags: ParsableArguments {
     connection.secret = secret ?? connection.secret
     connection.options = connection.options.setting(try Self.pairs(with, "--with"))
     if let workers { connection.workerSelector = HostSelector.text([workers]) }
-    host.labels = host.labels.setting(try Self.pairs(label, "--label"))
+    // A later import must not bring back the value that an earlier import remembered.
+    let remembered = try Self.pairs(with, "--with").map { Label("import.\($0.key)", $0.value) }
+      .filter { new in old.labels.contains { $0.key == new.key } }
+    host.labels = host.labels.setting(remembered).setting(try Self.pairs(label, "--label"))
     host.connection = connection
     return host
   }
