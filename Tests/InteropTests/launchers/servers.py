@@ -175,7 +175,7 @@ class SSHServer:
 class WebServer(ThreadingHTTPServer):
     """Responds to /STATUS with that status, and to /hang not at all. It echoes X-Retry as Retry-After.
 
-    The response to /STATUS/echo is the request's body, with its content type.
+    The response to /STATUS/echo is the request's body, with its content type and encoding.
     """
 
     def __init__(self, tls=None):
@@ -197,6 +197,8 @@ class Responder(BaseHTTPRequestHandler):
         self.send_response(int(urllib.parse.urlsplit(self.path).path[1:4]))
         self.send_header("Retry-After", self.headers.get("X-Retry", "soon"))
         self.send_header("Content-Type", self.headers.get("Content-Type", "text/plain"))
+        if encoding := self.headers["Content-Encoding"]:
+            self.send_header("Content-Encoding", encoding)
         self.end_headers()
         self.wfile.write(self.body if self.path.endswith("/echo") else b"the response\n")
 

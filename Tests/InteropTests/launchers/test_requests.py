@@ -1,5 +1,6 @@
 """The http launcher, called directly, with real HTTP and HTTPS servers."""
 
+import gzip
 import json
 import shutil
 import ssl
@@ -53,6 +54,11 @@ class Requests(unittest.TestCase):
             self.assertEqual(echo(text.encode()).expect().result, text)
         self.assertEqual(echo(b"1", result="none").expect().result, "")
         self.assertEqual(echo(b"12345", VAR_CARILLON_MAX_RESULT_BYTES=4).expect().result, "")
+
+    def test_requested_compression_is_decoded(self):
+        command = "POST URL/200/echo\nContent-Encoding: gzip\nAccept-Encoding: gzip, deflate"
+        sent = send(command, input=gzip.compress(b"[1]")).expect()
+        self.assertEqual((sent.result, sent.log), ("[1]", "[1]"))
 
     def test_any_other_response_succeeds_without_a_result(self):
         bodies = b'V [1,] {1:2} 01 {}{} "\\ud800" "\\x" "\xff" "\xed\xa0\x80" 1\0 {"a":1'.split()
