@@ -86,21 +86,21 @@ class Roles(unittest.TestCase):
         shown = self.ctl("execution", "approvals")
         self.assertRegex(shown, 'items: {"table":"t{60}"}\n +values +db=prod\n')
 
-    def test_an_output_sets_no_parameter_in_another_module(self):
+    def test_an_output_sets_no_parameter_of_another_job(self):
         self.apply_module("web", command=CHOOSE, handler_name="probe")
         reset = "--command", 'echo "reset $db"', "--param", "db=staging"
         self.ctl("job", "create", "reset", *reset)
         self.ctl("job", "create", "reset-web", "--module", "web", *reset)
         for name, steps, status, expected in [
-            ("foreign", ["reset:probe"], 1, "another module's job"),
-            ("own", ["reset-web:probe"], 0, "reset prod"),
+            ("foreign", ["reset:probe"], 1, "another job may not"),
+            ("own", ["reset-web:probe"], 1, "another job may not"),
             ("given", ['reset:probe {"db":"test"}'], 0, "reset test"),
             ("passed", ["a:probe -- echo db=$db >>$CARILLON_OUTPUT", "reset:a"], 0, "reset prod"),
         ]:
             with self.subTest(name):
                 self.ctl("job", "create", name, *(f"--step={s}" for s in ["probe", *steps]))
                 self.assertIn(expected, self.ctl("run", name, "--wait", status=status))
-        self.assertIn("can replace the defaults", self.ctl("run", "own", "--dry-run"))
+        self.assertIn("can replace the defaults", self.ctl("run", "passed", "--dry-run"))
 
     def apply_module(self, name, handler_name="refund", **job):
         folder = self.cluster.directory / name

@@ -41,7 +41,7 @@ extension Rendering {
         + "result of a step with parts; correct the name or the value, or test an optional one with "
         + "'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
     case FlowReason.outputDenied:
-      "an output of another module's job may not set a parameter of job '\(part.job)'; set the value "
+      "an output of another job may not set a parameter of job '\(part.job)'; set the value "
         + "in the step's payload, or add a command step that writes the output again"
     case FlowReason.notAList: "the value that it fans out over is not a JSON list"
     case FlowReason.listTooLong:

@@ -109,7 +109,7 @@ extension StateMachine {
     flows.update(top, &output) { $0.size.bytes += outputs.values.textBytes - before }
   }
 
-  private typealias Input = (output: Label, isSafe: Bool, writer: FlowMember, flow: RecordID)
+  private typealias Input = (output: Label, isSafe: Bool, writer: FlowMember)
 
   /// Returns the outputs that reach a part, in order of precedence. `isSafe` is false for a name such as
   /// PGHOST, with which another job could redirect the part's secrets. No list covers all such names, but
@@ -130,27 +130,26 @@ extension StateMachine {
       earlier.removeAll { !branch.contains($0) && !members[$0].rule.isCleanup }
     }
     return (earlier.filter(undone.contains) + earlier).map { members[$0] }.flatMap { step in
-      step.outputs.map { ($0, step.job == job || $0.key == $0.key.lowercased(), step, part.parent) }
+      step.outputs.map { ($0, step.job == job || $0.key == $0.key.lowercased(), step) }
     } + outer
   }
 
   /// Gives outputs to the parameters of a step's job that would otherwise get their defaults. As part of
   /// the payload, the values are validated, and keys and approvers see them.
-  /// - Returns: false if a value comes from another module's job, whose operators have no rights here.
+  /// - Returns: false if a value comes from another job, whose editors may have no rights for this one.
   func addOutputs(toParametersOf new: inout NewExecution) -> Bool {
     guard let part = new.options.flow, !part.isCommandStep, !part.step.isEmpty,
       let slot = new.version, let own = parameters(ofVersion: slot),
       own.values(in: new.payload) != nil, var root = JobParameters.members(of: new.payload)
     else { return true }
-    let outputs = inputs(of: part, job: jobs[job: new.job].name).filter(\.isSafe)
-    let (isEvent, module) = (JobParameters.isEvent(root), jobs[version: slot].definition.module)
+    let (job, isEvent) = (jobs[job: new.job].name, JobParameters.isEvent(root))
+    let outputs = inputs(of: part, job: job).filter(\.isSafe)
     let given = isEvent ? root.value(named: "payload")?.objectMembers ?? [] : root
     var (all, isPermitted) = (given, true)
     for parameter in own.all where given.value(named: parameter.name) == nil {
       guard let input = outputs.first(where: { $0.output.key == parameter.name }) else { continue }
-      let writer = version(ofPart: input.writer.job, in: input.flow, isCleanup: true)
-      let (text, origin) = (input.output.value, writer.map { jobs[version: $0].definition.module })
-      if !access.isOn || input.writer.rule.isCommand || origin == module {
+      let text = input.output.value
+      if !access.isOn || input.writer.rule.isCommand || input.writer.job == job {
         all.append(JSON.Member(parameter.name, (try? parameter.value(of: text)) ?? .string(text)))
       } else if part.fanOut == nil {  // Each item is checked later, and may have its own value.
         isPermitted = false
