@@ -1161,7 +1161,7 @@ public struct JobHealth: WireMessage {
     /// OVERDUE: `execution` has run for longer than `limit`.
     case runningTooLong
     /// OVERDUE: `count` scheduled runs in a row did not happen. `detail` gives the cause: OVERLAP,
-    /// MISSED, QUEUE_FULL, REPLACED or WAITING.
+    /// MISSED, QUEUE_FULL, REPLACED or WAITING. With EVENT, a listener has missed `count` events.
     case runsSkipped
     /// OVERDUE: the worker that runs `execution` has stopped responding.
     case workerLost

@@ -2180,6 +2180,7 @@ async function call(handler, context) {
     write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
   }
   let value;
+  process.exitCode = undefined; // Only a code that this call sets can fail it.
   try {
     // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
     value = await new AsyncResource("attempt").runInAsyncScope(handler, undefined, context);
@@ -2190,6 +2191,7 @@ async function call(handler, context) {
   }
   // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
+  if (Number(process.exitCode)) throw mistake(`the function set process.exitCode to ${process.exitCode}`);
   let result;
   try {
     result = toJSON(value, "the result");
