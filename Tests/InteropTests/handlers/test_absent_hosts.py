@@ -60,8 +60,8 @@ class AbsentHosts(NodeCase):
         # The flags of earlier imports remain, but the values that have left the inventory do not.
         for own, flags, expected in [
             ({"ansible_user": "a"}, ["--with", "become=b"], {"user": "a", "become": "b"}),
-            ({"ansible_become": False}, [], {}),
             ({}, [], {"become": "b"}),
+            ({"ansible_become": False}, [], {}),
             ({}, ["--with", "become="], {}),
         ]:
             hosts = {"far": {"ansible_host": HOST} | own}
@@ -69,6 +69,11 @@ class AbsentHosts(NodeCase):
             host("import", str(inventory), *flags, "--no-wait")
             options = self.api.ok("GET", "/hosts/far")["connection"]["options"]
             self.assertEqual(options, {"host": HOST, "port": "2"} | expected)
+        host("import", str(inventory), "--with", "become=root", "--no-wait")
+        file.write_text(host("export").replace(" become: root", " become: app"))
+        host("apply", "-f", str(file), "--no-wait")
+        refusal = self.ctl("host", "import", str(inventory), "--no-wait", status=65).stderr
+        self.assertIn("no longer has become=root", refusal)
         for become in {"become": "app"}, {}:
             host("import", str(inventory), "--with", "become=root", "--no-wait")
             host("update", "far", "--with", f"become={become.get('become', '')}", "--no-wait")

@@ -135,6 +135,14 @@ struct HostImport: ClusterCommand {
       host = try flags.applied(to: host)
       let defaults = AnsibleInventory.options.map { Label($0, flag($0, of: name) ?? "") }
       let merged = (host.connection?.options ?? []).setting(defaults + options)
+      // Somebody may have chosen another account since, in the console or in a host file.
+      for one in merged where ["user", "become"].contains(one.key) && defaults.contains(one) {
+        guard host.connection?.options.contains(one) == false else { continue }
+        throw Problem(
+          "host '\(name)' no longer has \(one.key)=\(one.value), which an earlier import set",
+          hint: "choose its account with 'clusterctl host update \(name) --with \(one.key)=NAME'",
+          status: .data)
+      }
       host.connection?.options = merged
       return host
     }
