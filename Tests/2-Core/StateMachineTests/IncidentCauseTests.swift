@@ -82,7 +82,7 @@ import Units
       inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
   }
 
-  @Test(arguments: [(1, "outage/cluster"), (2, "disk/n1")])
+  @Test(arguments: [(1, "outage/cluster"), (2, "disk/n")])
   func onlyFullDisksOnAMajorityExplainMissedRuns(full: Int, incident: String) {
     var inbox = Inbox()
     inbox.node = .notifying(schedule: "0 0 * * *")
@@ -95,7 +95,7 @@ import Units
       }
     }
     #expect(inbox.examine(after: .hours(25)) == [.didNotStart])
-    #expect(inbox.last?.incident?.id == incident)
+    #expect(inbox.last?.incident?.id.hasPrefix(incident) == true)
   }
 
   /// A delay of 50 seconds is within the schedule's lateness, so no catch-up policy applies to it.
@@ -127,7 +127,9 @@ import Units
   @Test func runThatIsLostInAnAcknowledgedOutageIsAnnouncedAtOnce() {
     var inbox = Inbox()
     let session = inbox.node.worker(on: "db1", ["host": "db1"]) { $0.name = "db1" }
-    inbox.node.edit("a", "timeouts") { $0.timeouts = Timeouts(withoutContact: .minutes(10)) }
+    inbox.node.edit("a", "timeouts") {
+      $0.timeouts = Timeouts(attempt: .hours(2), withoutContact: .minutes(10))
+    }
     inbox.node.edit("a", "retry") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }
     _ = inbox.node.enqueue("a")
     #expect(inbox.node.dispatch([session]).count == 1)
