@@ -169,7 +169,7 @@ extension StateMachine {
     guard !outputs.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
     let parameters = parameters(ofVersion: executions[slot].version)?.names ?? []
     var taken = Set(job.variableNames + parameters)
-    for (one, isSafe, _, _) in outputs
+    for (one, isSafe, _) in outputs
     where VariableName.problem(of: one.key, kind: "output") == nil {
       let name = isSafe ? one.key : "CARILLON_INPUT_" + one.key
       if taken.insert(name).inserted { job.environment.append(Label(name, one.value)) }
