@@ -60,9 +60,7 @@ extension StateMachine {
   }
 
   mutating func finishOrphan(_ id: RecordID, of schedule: RecordID, _ output: inout ApplyOutput) {
-    guard let position = schedules.orphans[schedule]?.firstIndex(of: id) else { return }
-    schedules.orphans[schedule]?.remove(at: position)
-    if schedules.orphans[schedule]?.isEmpty == true { schedules.orphans[schedule] = nil }
+    schedules.removeOrphan(id, of: schedule)
     if let next = occupant(ofSchedule: schedule) { releaseRequeue(next, &output) }
   }
 

@@ -64,6 +64,12 @@ struct ScheduleTable: Sendable {
     orphans[schedule, default: []].insert(id, at: position)
   }
 
+  mutating func removeOrphan(_ id: RecordID, of schedule: RecordID) {
+    guard let position = orphans[schedule]?.firstIndex(of: id) else { return }
+    orphans[schedule]?.remove(at: position)
+    if orphans[schedule]?.isEmpty == true { orphans[schedule] = nil }
+  }
+
   mutating func remove(at index: Int) {
     let schedule = schedules.remove(at: index)
     if schedule.live.count > 1 { orphans[schedule.id] = Array(schedule.live) }

@@ -234,7 +234,9 @@ extension Version2 {
   mutating func finishRun(
     of schedule: RecordID, _ execution: RecordID, _ output: inout ApplyOutput
   ) {
-    guard let place = schedules.place(of: schedule) else { return }
+    guard let place = schedules.place(of: schedule) else {
+      return schedules.removeOrphan(execution, of: schedule)
+    }
     if let known = schedules[place].live.firstIndex(of: execution) {
       schedules[place].live.remove(at: known)
     }
