@@ -284,7 +284,8 @@ class SingleSignOn(ConsoleTest):
             answer, api = self.exchange(self.provider.token(sub="leaver"), name)
             self.assertEqual(answer.status, 200)
             apis.append(api)
-        self.assertEqual(self.exchange(self.provider.token(sub="leaver", groups=[]))[0].status, 403)
+        newer = self.provider.token(sub="leaver", groups=[], iat=int(time.time()) + 1)
+        self.assertEqual(self.exchange(newer)[0].status, 403)
         eventually("both end", lambda: all(api.ask("GET", "/jobs").status == 401 for api in apis))
 
     def test_bad_tokens_let_nobody_in_and_no_token_is_stored(self):
