@@ -346,6 +346,9 @@ public import Units
     unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 0)
     // This call cannot report an error. The next write or flush reports it.
     unsafe withChars(lower) { lower, lowerCount in
+      // With two bounds, RocksDB first loads blocks of the files that it is about to replace into its
+      // cache, where they stay.
+      let lower = unsafe lowerCount == 0 ? nil : lower
       unsafe withChars(upper) { upper, upperCount in
         unsafe rocksdb_compact_range_opt(database, options, lower, lowerCount, upper, upperCount)
       }
@@ -377,6 +380,8 @@ public import Units
   public func stopCompacting() { unsafe rocksdb_disable_manual_compaction(database) }
 
   public func allowCompacting() { unsafe rocksdb_enable_manual_compaction(database) }
+
+  var cachedBytes: UInt64 { unsafe Rocks.property("rocksdb.block-cache-usage", of: database) }
 
   /// The total size of the live table files.
   public var size: ByteCount {

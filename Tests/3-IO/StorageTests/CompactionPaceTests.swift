@@ -28,6 +28,22 @@ import Units
     #expect(pauses == reviews.map(\.pause))
   }
 
+  /// A node with a full disk compacts every few seconds.
+  @Test func compactionsLeaveNoRowsInTheCache() throws {
+    let scratch = try Scratch()
+    let store = try StateStore(directory: scratch.path + "/db", options: StateStore.Options())
+    for round: UInt8 in 0..<10 {
+      var batch = StateBatch()
+      batch.put([1], Bytes(repeating: round, count: 500_000))
+      try store.write(batch)
+      try store.flush()
+      store.compact(from: [], to: [.max])
+    }
+    #expect(store.cachedBytes < 500_000)
+    #expect(try store.get([1])?.first == 9)
+    #expect(store.cachedBytes >= 500_000)
+  }
+
   enum Compaction: CaseIterable { case background, behind, hurried, requested, unpaced }
 
   @Test(arguments: Compaction.allCases)
