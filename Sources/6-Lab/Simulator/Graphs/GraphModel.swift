@@ -98,6 +98,8 @@ struct GraphModel {
     require(state == expected, part, "is \(state) instead of \(expected)")
     require(
       part.flow != nil || execution.deadLetter || state != .failed, part, "is not a dead letter")
+    // A run that is cancelled while it waits for its turn owes no step, even if it is a requeue.
+    guard !part.isCancelled || part.planned.contains(where: \.isCreated) else { return }
     for skipped in part.planned where !skipped.isCreated {
       let before = part.before(skipped)
       let isNeeded =

@@ -171,11 +171,24 @@ package final class GraphRuns {
       running.append(grant)
       model.start(part, on: host, node.lease(of: grant) ?? Lease())
     }
+    var alerting: [String: GraphPart] = [:]
     for change in output.changes where change.value != nil {
       let kind = Keys.Kind(rawValue: change.key[0])
       guard kind == .creation || kind == .finished else { continue }
       let id = RecordID(Simulation.number(change.key[kind == .creation ? 9..<17 : 1..<9]))
-      observe(node.execution(id) ?? Execution(), hasEnded: kind == .finished)
+      let execution = node.execution(id) ?? Execution()
+      let wasLive = parts[execution.id]?.end == nil
+      observe(execution, hasEnded: kind == .finished)
+      guard kind == .finished, wasLive, let run = parts[execution.id], run.flow == nil else {
+        continue
+      }
+      // A run that completes later in the same entry ends the alert.
+      if run.hasFailedCleanup { alerting[execution.job] = run }
+      if run.end == .completed { alerting[execution.job] = nil }
+    }
+    for (name, run) in alerting.sorted(by: { $0.key < $1.key }) {
+      let job = try? Job(decoding: node.answer(.getJob, GetJobRequest(job: name)) ?? [])
+      model.require(job?.health?.state ?? .healthy != .healthy, run, "has raised no alert")
     }
     running.removeAll { grant in
       !node.machine.leases(of: grant.session).contains { $0.token == grant.token }
@@ -191,10 +204,7 @@ package final class GraphRuns {
     if let part = parts[execution.id] {
       guard hasEnded, part.end == nil else { return }
       history.append("end \(part.name): \(execution.state) \(execution.endReason)")
-      model.end(part, execution)
-      guard part.flow == nil, part.hasFailedCleanup else { return }
-      let job = try? Job(decoding: node.answer(.getJob, GetJobRequest(job: execution.job)) ?? [])
-      return model.require(job?.health?.state ?? .healthy != .healthy, part, "has raised no alert")
+      return model.end(part, execution)
     }
     let flow = parts[execution.parent]
     guard let part = flow?.steps.first(where: { $0.step.name == execution.step }) ?? model.runs.last
