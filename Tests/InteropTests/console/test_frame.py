@@ -9,6 +9,12 @@ from playwright.sync_api import expect
 
 
 class Holding(ConsoleTest):
+    def setUp(self):
+        super().setUp()
+        # The status line may still show the previous test's freeze, whose end would move the page.
+        self.open("/queues")
+        expect(self.page.get_by_role("banner")).not_to_contain_text("frozen")
+
     def paused_queue(self, name):
         self.site.job(name, queue=name)
         self.site.post(f"/queues/{name}:pause")
