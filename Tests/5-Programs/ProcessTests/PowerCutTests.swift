@@ -76,14 +76,19 @@ extension ProcessTests {
             try await Task.sleep(for: .milliseconds(800 + Int(random.below(900))))
             // Every second round cuts all nodes. The others cut one node, which is the leader every
             // other time.
-            var cut = [0, 1, 2]
-            if round % 2 == 0 {
-              let leader = try await cluster.leader()
-              cut = [round % 4 == 0 ? leader : (leader + 1) % 3]
-            }
+            let leader = try await cluster.leader()
+            let cut = round % 2 == 0 ? [round % 4 == 0 ? leader : (leader + 1) % 3] : [0, 1, 2]
             kinds[cut.count == 3 ? "all" : round % 4 == 0 ? "leader" : "follower", default: 0] += 1
             for node in cut { try disks[node].cut() }
-            for node in cut { exitReasons.append(try await exitReason(node, at: cluster)) }
+            var reasons: [String] = []
+            for node in cut {
+              if let reason = try await exitReason(node, at: cluster) { reasons.append(reason) }
+            }
+            // The last of three nodes has no majority, so it may never have to write again.
+            #expect(
+              reasons.count >= min(cut.count, 2),
+              "nodes run on failing disks: \(cut.map { crashLines($0, cluster) })")
+            exitReasons += reasons
             for node in cut { try await disks[node].powerUp() }
             for node in cut { try cluster.start(node) }
             try await cluster.waitForAllVoters()
@@ -107,14 +112,16 @@ extension ProcessTests {
     }
 
     /// A node that cannot write exits by itself, without a retry. Returns the reason that it
-    /// reports.
-    private func exitReason(_ node: Int, at cluster: LiveCluster) async throws -> String {
-      let status = try await cluster.exitStatus(of: node, within: .seconds(10))
+    /// reports, or nil if it had to be killed.
+    private func exitReason(_ node: Int, at cluster: LiveCluster) async throws -> String? {
+      guard let status = try await cluster.exitStatus(of: node, within: .seconds(10)) else {
+        try await cluster.killAndWait(node)
+        return nil
+      }
       #expect(
         status == 74,
         "n\(node + 1) did not end as it should on a failing disk:\n\(crashLines(node, cluster))"
       )
-      if status == nil { try await cluster.killAndWait(node) }
       let log = cluster.log(node)
       // A compaction met the failed write first.
       if log.split(separator: "\n").last?.contains("RocksDB aborted") ?? false {
