@@ -89,45 +89,45 @@ package final class WebConsole: Pages {
     _ request: Request, to here: Link, _ token: AccessToken?, _ access: NodeAccess
   ) async throws -> Response {
     let (route, isPost) = (Routes.find(here.segments), request.method == .post)
-    var visit = RequestContext(
+    var context = RequestContext(
       here: here, names: route?.names ?? [], input: here.query,
       node: NodeCaller(access: access, token: token))
-    visit.module = ModuleSwitch.chosen(in: request.headers)
+    context.module = ModuleSwitch.chosen(in: request.headers)
 
     switch route?.handler {
     case .upload(let receive) where isPost:
-      guard let visit = try await admit(visit) else { throw WebConsole.signedOut }
-      return try await receive(visit, request)
+      guard let context = try await admit(context) else { throw WebConsole.signedOut }
+      return try await receive(context, request)
     case .data(let respond) where !isPost:
-      guard let visit = try await admit(visit) else {
+      guard let context = try await admit(context) else {
         return WebConsole.toSignIn(here, request.headers)
       }
-      return try await respond(visit)
+      return try await respond(context)
     case .form(let make) where isPost:
-      visit.input = try await WebConsole.fields(of: request, here, access)
-      return try await post(make, visit, request.headers)
+      context.input = try await WebConsole.fields(of: request, here, access)
+      return try await post(make, context, request.headers)
     case .page(let render) where request.headers.contains(Views.refreshHeader) && !isPost:
-      return try await refresh(render, visit, request.headers)
+      return try await refresh(render, context, request.headers)
     case nil where here.segments == Link.signIn.segments:
-      if isPost { visit.input = try await WebConsole.fields(of: request, here, access) }
-      return try await signIn(visit, isPost: isPost, request.headers)
+      if isPost { context.input = try await WebConsole.fields(of: request, here, access) }
+      return try await signIn(context, isPost: isPost, request.headers)
     case nil where here.segments.starts(with: Link.signIn.segments) && !isPost:
       return try await SingleSignOn(request.head, access).respond(to: here)
     case nil where here.segments == ModuleSwitch.address.segments:
       guard isPost else { return .redirect(to: SignIn.next(here.query)) }
       return try ModuleSwitch.choose(await WebConsole.fields(of: request, here, access))
-    case nil where here.segments == ["sign-out"] && isPost: return try await signOut(visit)
+    case nil where here.segments == ["sign-out"] && isPost: return try await signOut(context)
     default:
       guard !isPost else { throw WebConsole.notAllowed(request) }
-      guard let visit = try await admit(visit, onlyReads: true) else {
+      guard let context = try await admit(context, onlyReads: true) else {
         return WebConsole.toSignIn(here, request.headers)
       }
-      return try await views.show(visit, request.headers) {
+      return try await views.show(context, request.headers) {
         switch route?.handler {
-        case .page(let render): return try await render(visit)
+        case .page(let render): return try await render(context)
         case .form(let make):
-          try visit.requireForForm(Routes.role(forFormAt: here.segments))
-          return try await make(visit).page()
+          try context.requireForForm(Routes.role(forFormAt: here.segments))
+          return try await make(context).page()
         default: throw Failure(.notFound, .notFound, "there is no page at this URL")
         }
       }
@@ -135,66 +135,66 @@ package final class WebConsole: Pages {
   }
 
   /// Returns the context with the user's identity, or nil if the user must sign in.
-  private func admit(_ visit: RequestContext, onlyReads: Bool = false) async throws
+  private func admit(_ context: RequestContext, onlyReads: Bool = false) async throws
     -> RequestContext?
   {
-    guard var admitted = try await visitorCheck.admit(visit.node) else { return nil }
+    guard var admitted = try await visitorCheck.admit(context.node) else { return nil }
     admitted.node.hasCaughtUp = onlyReads
-    return views.complete(visit, admitted)
+    return views.complete(context, admitted)
   }
 
   private func refresh(
-    _ render: @escaping @Sendable (RequestContext) async throws -> Page, _ visit: RequestContext,
+    _ render: @escaping @Sendable (RequestContext) async throws -> Page, _ context: RequestContext,
     _ headers: HTTPFields
   ) async throws -> Response {
-    guard let local = try await visitorCheck.admitLocally(visit.node) else {
+    guard let local = try await visitorCheck.admitLocally(context.node) else {
       throw WebConsole.signedOut
     }
-    let known = views.complete(visit, local)
+    let known = views.complete(context, local)
     return try await views.refresh(known, at: local.index, headers) {
-      guard var visit = try await self.admit(visit, onlyReads: true) else {
+      guard var context = try await self.admit(context, onlyReads: true) else {
         throw WebConsole.signedOut
       }
       // The result is shared under the permissions that this node knew locally, so it must not show
       // more than those allow.
-      guard visit.rights == known.rights else {
+      guard context.rights == known.rights else {
         throw Failure(.unavailable, .notReady, "your roles have just changed")
       }
-      visit.purpose = .refresh
-      return (try await render(visit), visit)
+      context.purpose = .refresh
+      return (try await render(context), context)
     }
   }
 
   private func post(
-    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext,
+    _ make: @Sendable (RequestContext) async throws -> Form, _ context: RequestContext,
     _ headers: HTTPFields
   ) async throws -> Response {
-    var visit = visit
-    visit.purpose = visit.input.value(Form.previewName) == nil ? .submit : .preview
+    var context = context
+    context.purpose = context.input.value(Form.previewName) == nil ? .submit : .preview
     var session: AccessToken?
     var problem: Failure?
     // The form came back through the sign-in page. It is shown again for review instead of being
     // submitted.
-    if let typed = visit.input.value(SignIn.tokenName) {
-      visit.input.set(SignIn.tokenName, nil)
-      visit.purpose = .preview
+    if let typed = context.input.value(SignIn.tokenName) {
+      context.input.set(SignIn.tokenName, nil)
+      context.purpose = .preview
       do {
         // The token is empty if the user has signed in through an issuer in another tab.
-        if !typed.isEmpty { session = try await SignIn.exchange(typed, visit.node.access) }
+        if !typed.isEmpty { session = try await SignIn.exchange(typed, context.node.access) }
       } catch {
         problem = try HTTPProblem(any: error).failure
       }
-      if !typed.isEmpty { visit.node.token = session }
+      if !typed.isEmpty { context.node.token = session }
     }
     let admitted: RequestContext?
     do {
-      admitted = try await admit(visit)
+      admitted = try await admit(context)
     } catch {
-      return WebConsole.bare(Form.kept(visit, after: try HTTPProblem(any: error)), headers)
+      return WebConsole.bare(Form.kept(context, after: try HTTPProblem(any: error)), headers)
     }
     guard let admitted else {
-      let choices = await SingleSignOn.choices(visit.node.access, headers, next: .overview)
-      var page = SignIn.page(action: visit.here, choices, kept: visit.input, problem: problem)
+      let choices = await SingleSignOn.choices(context.node.access, headers, next: .overview)
+      var page = SignIn.page(action: context.here, choices, kept: context.input, problem: problem)
       page.status = .forbidden
       return WebConsole.bare(page, headers)
     }
@@ -210,36 +210,38 @@ package final class WebConsole: Pages {
     return response
   }
 
-  private func signIn(_ visit: RequestContext, isPost: Bool, _ headers: HTTPFields) async throws
+  private func signIn(_ context: RequestContext, isPost: Bool, _ headers: HTTPFields) async throws
     -> Response
   {
-    let next = SignIn.next(visit.input)
+    let next = SignIn.next(context.input)
     let action = Link.signIn.leading(to: next)
     guard isPost else {
       // A signed-in user also gets the page, because its URL may contain a ticket for another
       // principal.
-      let isOpen = try await admit(visit)?.identity.accessEnabled == false
-      let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
+      let isOpen = try await admit(context)?.identity.accessEnabled == false
+      let choices = await SingleSignOn.choices(context.node.access, headers, next: next)
       return isOpen
         ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action, choices), headers)
     }
     do {
-      let token = try await SignIn.exchange(visit.input[SignIn.tokenName], visit.node.access)
+      let token = try await SignIn.exchange(context.input[SignIn.tokenName], context.node.access)
       var response = Response.redirect(to: next)
       response.headers.append(Cookie.session.set(token.secret))
       return response
     } catch {
-      let choices = await SingleSignOn.choices(visit.node.access, headers, next: next)
+      let choices = await SingleSignOn.choices(context.node.access, headers, next: next)
       var page = SignIn.page(action: action, choices, problem: try HTTPProblem(any: error).failure)
       page.status = .forbidden
       return WebConsole.bare(page, headers)
     }
   }
 
-  private func signOut(_ visit: RequestContext) async throws -> Response {
+  private func signOut(_ context: RequestContext) async throws -> Response {
     var response = Response.redirect(to: .signIn)
     do {
-      if visit.node.token != nil { try await visit.perform(Methods.AccessService.signOut, Empty()) }
+      if context.node.token != nil {
+        try await context.perform(Methods.AccessService.signOut, Empty())
+      }
     } catch let problem as HTTPProblem where problem.failure.code != .unauthenticated {
       let more: HTML =
         "<p>You are signed out in this browser, but the session token could not be revoked.</p>"

@@ -41,11 +41,11 @@ enum DurationCharts {
       })
   }
 
-  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: RequestContext)
+  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ context: RequestContext)
     -> HTML
   {
-    let isLong = visit.input["range"] == ChartRange.Kind.months.rawValue
-    let range = ChartRange(isLong ? .months : .month, now: visit.now)
+    let isLong = context.input["range"] == ChartRange.Kind.months.rawValue
+    let range = ChartRange(isLong ? .months : .month, now: context.now)
     let days = days.filter { $0.completed > 0 && range.index(of: $0.startTime) != nil }
     guard let shortest = days.compactMap(\.minDuration).min(),
       let longest = days.compactMap(\.maxDuration).max()

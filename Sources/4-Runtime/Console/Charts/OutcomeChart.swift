@@ -15,7 +15,7 @@ struct OutcomeChart {
   /// - Parameter job: the job whose per-minute counts are read. It is empty for the whole cluster,
   ///   and nil if the scope has no such counts.
   static func section(
-    _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ visit: RequestContext
+    _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ context: RequestContext
   )
     async throws -> HTML
   {
@@ -23,17 +23,17 @@ struct OutcomeChart {
     // A history of one or two days would show as a single bar among thirty, so it gets a shorter
     // range.
     let usual: ChartRange.Kind =
-      job == nil || days.days.contains { visit.now - ($0.startTime ?? visit.now) > .hours(48) }
+      job == nil || days.days.contains { context.now - ($0.startTime ?? context.now) > .hours(48) }
       ? .month : days.days.count > 1 ? .day : .hour
-    let kind = kinds.first { $0.rawValue == visit.input["range"] } ?? usual
-    var chart = OutcomeChart(ChartRange(kind, now: visit.now))
+    let kind = kinds.first { $0.rawValue == context.input["range"] } ?? usual
+    var chart = OutcomeChart(ChartRange(kind, now: context.now))
     var remark = HTML()
     if kind.isDaily {
       for day in days.days { chart.add(day.startTime, day.completed, day.failed, day.cancelled) }
       remark = .line(
         "Days are in UTC", days.note.map { "includes only the first \($0.scanned.of("job"))" })
     } else {
-      let outcomes: ListOutcomesResponse? = try await visit.readIfServed(
+      let outcomes: ListOutcomesResponse? = try await context.readIfServed(
         Methods.ExecutionService.listOutcomes,
         ListOutcomesRequest(job: job ?? "", startTime: chart.range.start(of: 0)))
       guard let outcomes else { return "" }
@@ -43,7 +43,7 @@ struct OutcomeChart {
       }
     }
     let ranges = HTML.tabs(
-      "Range", kinds.map { (.text($0.title), visit.here.with("range", $0.rawValue), $0 == kind) })
+      "Range", kinds.map { (.text($0.title), context.here.with("range", $0.rawValue), $0 == kind) })
     return .section(
       "Finished per \(chart.range.stepName)", aside: ranges, chart.html(scope, remark))
   }

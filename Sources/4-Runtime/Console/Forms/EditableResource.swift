@@ -20,10 +20,10 @@ protocol EditableResource: WireMessage {
   static func rows(for stored: Self?) -> [FormRow<Self>]
 
   /// Reads the resource that the URL names.
-  static func find(_ visit: RequestContext) async throws -> Self
-  func create(_ visit: RequestContext) async throws
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws
-  func delete(version: UInt64, _ visit: RequestContext) async throws
+  static func find(_ context: RequestContext) async throws -> Self
+  func create(_ context: RequestContext) async throws
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws
+  func delete(version: UInt64, _ context: RequestContext) async throws
 }
 
 extension EditableResource {
@@ -31,17 +31,18 @@ extension EditableResource {
 
   var link: Link { Self.home / name }
 
-  func editButtons(_ visit: RequestContext) -> [HTML] {
-    let visit = visit.over(name: name)
-    return [visit.button("Edit…", link / "edit"), visit.button("Delete…", link / "delete")]
+  func editButtons(_ context: RequestContext) -> [HTML] {
+    let context = context.over(name: name)
+    return [context.button("Edit…", link / "edit"), context.button("Delete…", link / "delete")]
   }
 
   /// - Parameter next: the token of the next page.
   static func listPage(
     _ title: String, tabs: HTML, _ listing: Listing, _ table: Table, next: String, example: String,
-    ifEmpty hint: HTML, _ visit: RequestContext
+    ifEmpty hint: HTML, _ context: RequestContext
   ) -> Page {
-    let new = visit.over(name: nil).button("New \(displayNoun)…", home / "-" / "new", isMain: true)
+    let new = context.over(name: nil).button(
+      "New \(displayNoun)…", home / "-" / "new", isMain: true)
     return Page(
       title, refresh: 2,
       [

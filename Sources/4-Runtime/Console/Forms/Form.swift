@@ -44,14 +44,14 @@ struct Form: Sendable {
   private var action: (@Sendable (FormValues) async throws -> Outcome)?
 
   /// - Parameter back: the target of the Back link, unless the request names another page.
-  init(_ title: String, _ fields: [Field] = [], _ visit: RequestContext, back: Link) {
+  init(_ title: String, _ fields: [Field] = [], _ context: RequestContext, back: Link) {
     self.title = title
     var input =
-      fields.first(where: \.isSteps).map { StepInput.gathering(visit.input, current: $0.initial) }
-      ?? visit.input
+      fields.first(where: \.isSteps).map { StepInput.gathering(context.input, current: $0.initial) }
+      ?? context.input
     if fields.contains(where: \.isParameters) { ParametersField.gather(&input) }
-    values = FormValues(fields: fields, input: input, isPosted: visit.purpose != .view)
-    here = visit.here
+    values = FormValues(fields: fields, input: input, isPosted: context.purpose != .view)
+    here = context.here
     origin = back
   }
 
@@ -80,10 +80,10 @@ struct Form: Sendable {
   }
 
   /// Sets `preview` to the result of a dry run, or to its error.
-  mutating func tryOut(_ visit: RequestContext, _ dryRun: (FormValues) async throws -> HTML)
+  mutating func tryOut(_ context: RequestContext, _ dryRun: (FormValues) async throws -> HTML)
     async throws
   {
-    guard visit.purpose != .submit else { return }
+    guard context.purpose != .submit else { return }
     do {
       preview = try await dryRun(values)
     } catch {
@@ -96,15 +96,15 @@ struct Form: Sendable {
 
   /// Handles a POST. After any error, the response still contains the user's input.
   static func handle(
-    _ make: @Sendable (RequestContext) async throws -> Form, _ visit: RequestContext
+    _ make: @Sendable (RequestContext) async throws -> Form, _ context: RequestContext
   ) async throws
     -> Outcome
   {
     var problem: HTTPProblem?
-    var visit = visit
-    if visit.purpose == .submit {
+    var context = context
+    if context.purpose == .submit {
       do {
-        let form = try await make(visit)
+        let form = try await make(context)
         switch try await form.action?(form.values.restoringPasswords()) {
         case .done(let notice, let next): return .done(notice, at: form.caller ?? next)
         case .show(let page): return .show(page)
@@ -115,14 +115,14 @@ struct Form: Sendable {
       }
       // The action may have taken effect, and only an identical form is recognized as a retry.
       if let problem, [.unavailable, .deadlineExceeded].contains(problem.failure.code) {
-        return .show(kept(visit, after: problem))
+        return .show(kept(context, after: problem))
       }
-      visit.purpose = .preview
+      context.purpose = .preview
     }
     do {
-      return .show(try await make(visit).page(problem))
+      return .show(try await make(context).page(problem))
     } catch {
-      return .show(kept(visit, after: try problem ?? HTTPProblem(any: error)))
+      return .show(kept(context, after: try problem ?? HTTPProblem(any: error)))
     }
   }
 
@@ -218,21 +218,21 @@ struct Form: Sendable {
 
   /// Returns the fallback page for a form that cannot be rebuilt, because its resource was deleted
   /// or the node is not responding.
-  static func kept(_ visit: RequestContext, after problem: HTTPProblem) -> Page {
-    let passwords = Set(visit.input[passwordsName].split(whereSeparator: \.isNewline))
-    let secrets = secretNames(in: visit.input.pairs).filter { !visit.input[$0].isEmpty }
+  static func kept(_ context: RequestContext, after problem: HTTPProblem) -> Page {
+    let passwords = Set(context.input[passwordsName].split(whereSeparator: \.isNewline))
+    let secrets = secretNames(in: context.input.pairs).filter { !context.input[$0].isEmpty }
     let asked = secrets.enumerated().map { place, name in
       Field(name, "Enter the secret's value again", .secret).required
         .html("secret-\(place)", value: "", offset: "", remark: "", isWrong: false)
     }
-    let typed = withoutSecrets(visit.input.pairs).filter {
+    let typed = withoutSecrets(context.input.pairs).filter {
       !$0.name.hasPrefix("_") && !passwords.contains($0.name[...]) && !$0.value.isEmpty
     }
     let shown = HTML.facts(
       typed.map { (DisplayName.field($0.name), #"<pre class="document">\#($0.value)</pre>"#) })
     let again: HTML = """
       <form class="form" method="post" \
-      action="\(visit.here)">\(hidden(visit.input.pairs))\(asked)<div \
+      action="\(context.here)">\(hidden(context.input.pairs))\(asked)<div \
       class="actions"><button>Submit again</button></div></form>
       """
     return Page(problem.failure, problem.status, more: .section("Your input", shown) + again)

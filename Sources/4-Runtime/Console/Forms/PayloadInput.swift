@@ -14,18 +14,19 @@ struct PayloadInput: Sendable {
   init() {}
 
   /// - Parameter stored: the payload to edit, or nil for a new run.
-  init(schema: Bytes, stored: Bytes? = nil, passwords: Passwords? = nil, _ visit: RequestContext) {
+  init(schema: Bytes, stored: Bytes? = nil, passwords: Passwords? = nil, _ context: RequestContext)
+  {
     let text = (stored ?? []).count <= 256 << 10 ? Payload(stored ?? []).text : nil
     let members = text == nil ? nil : stored.flatMap(JobParameters.members)
     let made =
       stored == nil || members != nil ? PayloadFields(schema: schema, stored: members) : nil
-    bySchema = visit.input["as"] == "json" || !visit.input["payload"].isEmpty ? nil : made
+    bySchema = context.input["as"] == "json" || !context.input["payload"].isEmpty ? nil : made
     self.passwords = passwords ?? Passwords(schemas: [schema])
     let whole = Field("payload", "Payload", .lines(6), text ?? "", hint: "Optional JSON.")
       .hiding(self.passwords.hiding(in:))
     fields = bySchema?.fields ?? (text == nil ? [] : [whole])
     let (label, mode) = bySchema == nil ? ("a form", "") : ("JSON", "json")
-    link = made.map { _ in .link("Edit the payload as \(label)", visit.here.with("as", mode)) }
+    link = made.map { _ in .link("Edit the payload as \(label)", context.here.with("as", mode)) }
   }
 
   func payload(_ values: FormValues) throws(Failure) -> Bytes {

@@ -17,23 +17,23 @@ struct Listing {
 
   /// - Parameter field: the field in which plain words are searched.
   /// - Parameter terms: the page's own conditions, which are added to the typed filter.
-  init(_ visit: RequestContext, searching field: String, within terms: [String] = []) {
+  init(_ context: RequestContext, searching field: String, within terms: [String] = []) {
     self.init(
-      visit, at: visit.here, typed: FilterText.search(visit.input["filter"], in: field),
+      context, at: context.here, typed: FilterText.search(context.input["filter"], in: field),
       within: terms, problem: nil)
   }
 
   /// Creates a listing for a page that converts the typed text to a filter itself. `problem` is an
   /// error in the page's other controls.
   init(
-    _ visit: RequestContext, at here: Link, typed search: String, within terms: [String],
+    _ context: RequestContext, at here: Link, typed search: String, within terms: [String],
     problem: Failure?
   ) {
     (self.here, self.problem) = (here, problem)
-    typed = visit.input["filter"].trimmed
+    typed = context.input["filter"].trimmed
     filter = FilterText.all(terms + [search])
-    pageToken = visit.input["page"]
-    module = terms.contains(visit.moduleTerm) ? visit.module : ""
+    pageToken = context.input["page"]
+    module = terms.contains(context.moduleTerm) ? context.module : ""
   }
 
   var isRefused: Bool { problem != nil }
@@ -41,11 +41,11 @@ struct Listing {
   /// Reads one page. If the filter or page token is invalid, the list is empty and the error
   /// appears below the search box.
   mutating func read<Answer: WireMessage>(
-    _ method: Messages.Method, _ request: some WireMessage, _ visit: RequestContext
+    _ method: Messages.Method, _ request: some WireMessage, _ context: RequestContext
   ) async throws -> Answer {
     guard problem == nil else { return Answer() }
     do {
-      return try await visit.read(method, request)
+      return try await context.read(method, request)
     } catch let refusal as HTTPProblem where refusal.failure.code == .invalidArgument {
       problem = refusal.failure
       return Answer()

@@ -44,23 +44,23 @@ extension Page {
     #"<main id="main" tabindex="-1" data-title="\#(title)" data-refresh="\#(refresh)">\#(content)</main>"#
   }
 
-  func document(for visit: RequestContext, strip: HTML, modules: HTML, notice: HTML) -> HTML {
-    var top = Link(segments: Array(visit.here.segments.prefix(1)))
+  func document(for context: RequestContext, strip: HTML, modules: HTML, notice: HTML) -> HTML {
+    var top = Link(segments: Array(context.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
     if [.incidents, .silences].contains(top) { top = .notices }
     if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
-    var places = visit.isOnlyRunner ? [] : Page.places
-    if visit.isRunner { places.append(("Run a job", SelfService.address)) }
+    var places = context.isOnlyRunner ? [] : Page.places
+    if context.isRunner { places.append(("Run a job", SelfService.address)) }
     let links = places.map { section -> HTML in
       let mark: HTML = section.target == current ? #" aria-current="page""# : ""
       return #"<a href="\#(section.target)"\#(mark)>\#(section.name)</a>"#
     }
-    let name = visit.identity.displayName
+    let name = context.identity.displayName
     let person: HTML = """
       <form method="post" action="\(Link("sign-out"))">\
-      <span class="muted">\(name.isEmpty ? visit.identity.principal : name)</span> \
+      <span class="muted">\(name.isEmpty ? context.identity.principal : name)</span> \
       <button>Sign out</button></form>
       """
     return frame(
@@ -70,10 +70,10 @@ extension Page {
       class="scripted" aria-expanded="false" aria-label="Search and settings">☰</button><form \
       role="search" action="\(Link("search"))"><input id="search" name="q" type="search" \
       aria-label="Search" placeholder="Search  \
-      /"></form>\(if: visit.identity.accessEnabled, person)</div><div \
+      /"></form>\(if: context.identity.accessEnabled, person)</div><div \
       class="context">\(strip)<div \
       class="switches">\(modules)\(Page.zoneSwitch)\(Page.themeSwitch)<a \
-      href="\(Manual.page(about: visit.here))" target="_blank">Manual</a></div></div><div \
+      href="\(Manual.page(about: context.here))" target="_blank">Manual</a></div></div><div \
       class="floating"><div id="connection" role="alert"></div><div id="held" \
       hidden><span></span><button>Update</button></div></div><div id="notice" \
       role="status">\(notice)</div></header>\(main)\(Page.footer)

@@ -76,11 +76,11 @@ struct SearchBar {
   }
 
   /// Serves `/search/jobs`: the job names that match the typed text.
-  static func suggestJobs(_ visit: RequestContext) async throws -> Response {
+  static func suggestJobs(_ context: RequestContext) async throws -> Response {
     let part = FilterText.term(
-      "name", visit.input["q"].trimmed.lowercased().prefix(bytes: 128), ":")
-    let module = FilterText.term("module", visit.input["module"])
-    let list: SummarizeJobsResponse = try await visit.read(
+      "name", context.input["q"].trimmed.lowercased().prefix(bytes: 128), ":")
+    let module = FilterText.term("module", context.input["module"])
+    let list: SummarizeJobsResponse = try await context.read(
       Methods.JobService.summarizeJobs,
       SummarizeJobsRequest(pageSize: 50, filter: FilterText.all([part, module])))
     let names = ByteBuffer(string: list.jobs.map(\.name).joined(separator: "\n"))

@@ -4,9 +4,9 @@ import Units
 /// The status line at the top of every page: the cluster's health, and anything that stops all
 /// work.
 enum StatusStrip {
-  static func html(_ status: ClusterStatus?, _ visit: RequestContext) -> HTML {
+  static func html(_ status: ClusterStatus?, _ context: RequestContext) -> HTML {
     guard let status else { return #"<div id="strip"></div>"# }
-    var alarms = HTML(status.freezes.map { freeze($0, visit) })
+    var alarms = HTML(status.freezes.map { freeze($0, context) })
     if status.held {
       alarms += .callout(
         .warning,
@@ -19,7 +19,7 @@ enum StatusStrip {
       let title = warning.code == .noProgress ? "No progress" : "Impaired node"
       alarms += .callout(.failed, "<b>\(title):</b> \(warning.message).")
     }
-    if visit.node.isStale {
+    if context.node.isStale {
       let problem =
         status.votersUp > status.voters / 2
         ? "cannot catch up with a leader" : "cannot reach a quorum"
@@ -63,13 +63,13 @@ enum StatusStrip {
     )
   }
 
-  private static func freeze(_ freeze: FreezeRecord, _ visit: RequestContext) -> HTML {
+  private static func freeze(_ freeze: FreezeRecord, _ context: RequestContext) -> HTML {
     let end: HTML = freeze.pause?.untilTime.map { " until \(HTML.time($0))" } ?? ""
     var pause = freeze.pause
     pause?.startTime = nil
     return .callout(
       .paused,
       "<b>\(FreezePages.verdict(freeze))\(end)</b> \(HTML.author(of: pause, bytes: 120))",
-      actions: visit.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"))
+      actions: context.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"))
   }
 }

@@ -10,24 +10,24 @@ import Units
 enum LogRequests {
   /// The log that the URL names: that of one attempt, or the joint log of a flow.
   private struct Source: Sendable {
-    let visit: RequestContext
+    let context: RequestContext
     /// 0 for a joint log.
     let attempt: UInt32
     let isJoint: Bool
-    var stream: LogLine.Stream { visit.input["stream"] == "stderr" ? .stderr : .unspecified }
+    var stream: LogLine.Stream { context.input["stream"] == "stderr" ? .stderr : .unspecified }
 
-    init(_ visit: RequestContext, attempt: UInt32? = nil, isJoint: Bool? = nil) {
-      self.visit = visit
-      self.isJoint = isJoint ?? (visit.input["parts"] == "1")
-      self.attempt = self.isJoint ? 0 : attempt ?? UInt32(visit.input["attempt"]) ?? 0
+    init(_ context: RequestContext, attempt: UInt32? = nil, isJoint: Bool? = nil) {
+      self.context = context
+      self.isJoint = isJoint ?? (context.input["parts"] == "1")
+      self.attempt = self.isJoint ? 0 : attempt ?? UInt32(context.input["attempt"]) ?? 0
     }
 
     func link(_ base: Link) -> Link {
       (isJoint ? base.with("parts", "1") : base.with("attempt", String(attempt)))
-        .with("stream", visit.input["stream"])
+        .with("stream", context.input["stream"])
     }
 
-    var log: Link { .execution(visit.name) / "log" }
+    var log: Link { .execution(context.name) / "log" }
 
     func tail(before place: LogTail.Place, maximum: Int, bytes: Int) async throws -> LogTail {
       let list = { try await page($0, $1) }
@@ -38,24 +38,24 @@ enum LogRequests {
 
     /// - Parameter size: the number of chunks or, in a joint log, of lines.
     func page(_ token: String, _ size: UInt32, tail: Bool = true) async throws -> ListLogsResponse {
-      try await visit.read(
+      try await context.read(
         Methods.ExecutionService.listLogs,
         ListLogsRequest(
-          execution: visit.name, attempt: attempt, stream: stream, pageSize: size,
+          execution: context.name, attempt: attempt, stream: stream, pageSize: size,
           pageToken: token, tail: tail, parts: isJoint))
     }
   }
 
   /// Shows the joint log of a flow, unless the URL selects one of the parent's own attempts.
   static func section(
-    _ execution: Execution, attempt: UInt32, isFlow: Bool, _ visit: RequestContext
+    _ execution: Execution, attempt: UInt32, isFlow: Bool, _ context: RequestContext
   ) async throws -> HTML {
-    let isJoint = isFlow && (visit.input["attempt"].isEmpty || execution.attempt == 0)
-    let source = Source(visit, attempt: attempt, isJoint: isJoint)
+    let isJoint = isFlow && (context.input["attempt"].isEmpty || execution.attempt == 0)
+    let source = Source(context, attempt: attempt, isJoint: isJoint)
     let whole: HTML =
-      #"<a class="button" href="\#(visit.here.withoutQuery)">Include children</a>"#
+      #"<a class="button" href="\#(context.here.withoutQuery)">Include children</a>"#
     let isFiltered = source.stream == .stderr
-    let other = visit.here.withoutQuery.with("attempt", visit.input["attempt"])
+    let other = context.here.withoutQuery.with("attempt", context.input["attempt"])
       .with("stream", isFiltered ? "" : "stderr")
     let tools: HTML = """
       <div class="actions"><span id="log-state" data-keep></span>\(if: isFlow && !isJoint, whole)\
@@ -68,13 +68,13 @@ enum LogRequests {
     let head: HTML = #"<div class="heading"><h2>\#(title)</h2>\#(tools)</div>"#
     // A refresh does not change the log lines.
     let lines: HTML =
-      visit.purpose == .refresh
+      context.purpose == .refresh
       ? #"<div id="log" data-keep></div>"# : try await view(execution, source)
     return #"<section id="output">\#(head)\#(lines)</section>"#
   }
 
   private static func view(_ execution: Execution, _ source: Source) async throws -> HTML {
-    let place = LogTail.Place(source.visit.input)
+    let place = LogTail.Place(source.context.input)
     let tail: LogTail
     do {
       tail = try await source.tail(before: place, maximum: 200, bytes: 32 << 10)
@@ -103,29 +103,29 @@ enum LogRequests {
   }
 
   /// Serves blocks of earlier lines. The `Link` header points to the lines before them.
-  static func earlier(_ visit: RequestContext) async throws -> Response {
-    let source = Source(visit)
+  static func earlier(_ context: RequestContext) async throws -> Response {
+    let source = Source(context)
     let tail = try await source.tail(
-      before: LogTail.Place(visit.input), maximum: 4_000, bytes: 512 << 10)
+      before: LogTail.Place(context.input), maximum: 4_000, bytes: 512 << 10)
     var response = Body(LogText.blocks(tail.lines).bytes, compresses: false).response(
       to: HTTPFields())
     if let place = tail.earlier {
-      response.headers[.named("Link")] = "<\(place.added(to: visit.here).text)>; rel=\"prev\""
+      response.headers[.named("Link")] = "<\(place.added(to: context.here).text)>; rel=\"prev\""
     }
     return response
   }
 
   /// Streams the lines after a position, and continues with later attempts.
-  static func follow(_ visit: RequestContext) throws -> Response {
-    let position = visit.input["position"]
+  static func follow(_ context: RequestContext) throws -> Response {
+    let position = context.input["position"]
     // The position is echoed in `id:`, where a line break would start another field.
     guard position.utf8.allSatisfy({ $0 > 0x20 && $0 < 0x7F }) else {
       throw Failure.field("position", .pageTokenInvalid, "invalid stream position")
     }
-    let (stream, isJoint) = (Source(visit).stream, Source(visit).isJoint)
+    let (stream, isJoint) = (Source(context).stream, Source(context).isJoint)
     let cursor = ExecutionCursor(
-      FollowExecutionRequest(execution: visit.name, position: position, partLogs: isJoint))
-    return try LiveStream().response(cursor, visit) { items in
+      FollowExecutionRequest(execution: context.name, position: position, partLogs: isJoint))
+    return try LiveStream().response(cursor, context) { items in
       try stride(from: 0, to: items.count, by: LogText.blockLines).map { start in
         var piece = LiveStream.Piece(markup: "", position: position)
         for item in items[start...].prefix(LogText.blockLines) {
@@ -142,8 +142,8 @@ enum LogRequests {
 
   /// Serves the log as plain text, exactly as the job wrote it. In a joint log, each line
   /// follows the name of its part.
-  static func download(_ visit: RequestContext) async throws -> Response {
-    let source = Source(visit)
+  static func download(_ context: RequestContext) async throws -> Response {
+    let source = Source(context)
     let size: UInt32 = source.isJoint ? 1_000 : 200
     let first = try await source.page("", size, tail: false)
     let body = ResponseBody { writer in
@@ -166,7 +166,7 @@ enum LogRequests {
       }
       try await writer.finish(nil)
     }
-    let name = source.isJoint ? visit.name : "\(visit.name)-\(source.attempt)"
+    let name = source.isJoint ? context.name : "\(context.name)-\(source.attempt)"
     return .download("\(name).log", type: "text/plain; charset=utf-8", body)
   }
 }

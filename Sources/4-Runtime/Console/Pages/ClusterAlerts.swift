@@ -26,12 +26,12 @@ struct ClusterAlerts {
     ]
   }
 
-  private let visit: RequestContext
+  private let context: RequestContext
   private let status: ClusterStatus
 
-  init(_ visit: RequestContext) async throws {
-    self.visit = visit
-    status = try await visit.read(
+  init(_ context: RequestContext) async throws {
+    self.context = context
+    status = try await context.read(
       Methods.ClusterService.getStatus, GetStatusRequest(local: true, alerts: true, omitJobs: true))
   }
 
@@ -88,9 +88,9 @@ struct ClusterAlerts {
 
   private func action(for alert: Alert) -> HTML {
     switch alert.kind {
-    case .absentHost: visit.overCluster.button("Remove…", .host(alert.subject) / "forget")
-    case .unreachableRecipient: visit.noticeSettingsButton
-    case .laggingConsumer: ConsumerPages.skipButton(alert.subject, visit)
+    case .absentHost: context.overCluster.button("Remove…", .host(alert.subject) / "forget")
+    case .unreachableRecipient: context.noticeSettingsButton
+    case .laggingConsumer: ConsumerPages.skipButton(alert.subject, context)
     default: ""
     }
   }

@@ -33,7 +33,7 @@ struct FailingJobsTable {
   /// each group.
   private static let maxInFull = 20
 
-  private let visit: RequestContext
+  private let context: RequestContext
   private let chosen: Group?
   private var table = Table(
     "attention",
@@ -46,8 +46,8 @@ struct FailingJobsTable {
   /// The counts of all jobs that the user can see in the selected module.
   private(set) var summary = SummarizeJobsResponse()
 
-  init(_ visit: RequestContext) async throws {
-    (self.visit, chosen) = (visit, Group(rawValue: visit.input["only"]))
+  init(_ context: RequestContext) async throws {
+    (self.context, chosen) = (context, Group(rawValue: context.input["only"]))
     var listed = Set<String>()
     for group in Group.allCases {
       // Each call scans all jobs, so the counts from the first call decide which other calls are
@@ -72,22 +72,22 @@ struct FailingJobsTable {
 
   private func read(_ group: Group) async throws -> SummarizeJobsResponse {
     var request = group.request
-    (request.module, request.pageSize) = (visit.module, UInt32(FailingJobsTable.maxInFull))
+    (request.module, request.pageSize) = (context.module, UInt32(FailingJobsTable.maxInFull))
     if group == chosen {
-      (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(visit).skip)
+      (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(context).skip)
     }
-    return try await visit.read(Methods.JobService.summarizeJobs, request)
+    return try await context.read(Methods.JobService.summarizeJobs, request)
   }
 
   var html: HTML {
     guard summary.count("NEEDS_ATTENTION") > 0 else { return "" }
-    let start = visit.here.with("page", "")
+    let start = context.here.with("page", "")
     var tabs: [(HTML, Link, Bool)] = [("Summary", start.with("only", ""), chosen == nil)]
     var (rest, pager) = ([HTML](), HTML())
     for (group, shown, total) in sizes where total > 0 || group == chosen {
       let target = start.with("only", group.rawValue)
       tabs.append(("\(group.title) \(HTML.muted(.text(total.grouped)))", target, group == chosen))
-      if group == chosen { pager = SummaryPager(visit).html(shown: shown, of: total) }
+      if group == chosen { pager = SummaryPager(context).html(shown: shown, of: total) }
       if total > shown {
         let kind = group == .recovered ? "recovered" : group.rawValue
         rest.append(.link("\((total - UInt64(shown)).grouped) more \(kind)", target))
@@ -104,7 +104,7 @@ struct FailingJobsTable {
     guard let health = job.health, health.isUnhealthy, health.state != .failing else {
       return try await failed(job)
     }
-    let execution = try await visit.executionIfStored(health.execution)
+    let execution = try await context.executionIfStored(health.execution)
     // The message about a missing worker already says why the execution is waiting.
     let waiting = health.reason == .noWorker ? nil : execution?.waiting
     let details = HTML.line(
@@ -115,19 +115,19 @@ struct FailingJobsTable {
     return [
       health.badge, .job(job.name), .execution(execution?.id ?? ""),
       health.explanation(details), bars(job), .time(health.sinceTime),
-      health.actions(job, execution, visit),
+      health.actions(job, execution, context),
     ]
   }
 
   /// Returns the row of a job that is failing or has dead letters. It omits the suggested next step,
   /// because the row's link and buttons already lead to the log and the rerun.
   private func failed(_ job: JobSummary) async throws -> [HTML] {
-    let (rights, failing) = (job.rights(visit), job.health?.state == .failing ? job.health : nil)
-    let last = try await visit.executionIfStored(job.lastFailure?.execution)
+    let (rights, failing) = (job.rights(context), job.health?.state == .failing ? job.health : nil)
+    let last = try await context.executionIfStored(job.lastFailure?.execution)
     // An execution's own `deadLetter` stays true after it is run again or dismissed.
     var dead: Execution?
     if job.deadLetters > 0 {
-      dead = try await visit.executions(job.deadLetterFilter, maximum: 1).executions.first
+      dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
     let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
     var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
@@ -141,7 +141,7 @@ struct FailingJobsTable {
         rights.button("Run failed parts again…", Link.execution(shown.id) / "requeue")
         + (job.deadLetters > 0 ? rights.button("Dismiss…", dismiss) : "")
     }
-    if let failing, !failing.subject.isEmpty { actions += failing.resumeButton(job, visit) }
+    if let failing, !failing.subject.isEmpty { actions += failing.resumeButton(job, context) }
     let resolved =
       job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
     // The failed part of a flow says more than the message of its health.

@@ -23,29 +23,29 @@ enum OverviewPage {
 
   private static let clusterVerdict = "The cluster needs attention"
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let status = try await visit.status()
+  static func render(_ context: RequestContext) async throws -> Page {
+    let status = try await context.status()
     // The sections would each wait for the disk, and so hold back the alert about that disk.
     if status.members.contains(where: { $0.name == status.node && $0.impairment == .stateRead }) {
       let advice = HTML.callout(
         .warning, "The overview is unavailable on this node. Open the console on another node.",
-        actions: visit.button("View cluster", .cluster, for: .viewer))
+        actions: context.button("View cluster", .cluster, for: .viewer))
       return Page(clusterVerdict, [.heading(.text(clusterVerdict)), advice])
     }
     var parts = Parts()
-    let attention = try await parts.load("Job health") { try await FailingJobsTable(visit) }
-    let alerts = try await parts.load("Alerts") { try await ClusterAlerts(visit) }
+    let attention = try await parts.load("Job health") { try await FailingJobsTable(context) }
+    let alerts = try await parts.load("Alerts") { try await ClusterAlerts(context) }
     let findings =
-      try await parts.load("Incidents") { try await IncidentPages.findings(visit) } ?? ""
+      try await parts.load("Incidents") { try await IncidentPages.findings(context) } ?? ""
     let withAlerts =
-      try await parts.load("Consumers") { try await ConsumerPages.withAlerts(visit) } ?? []
+      try await parts.load("Consumers") { try await ConsumerPages.withAlerts(context) } ?? []
     let approvals =
-      try await parts.load("Approvals") { try await ApprovalPages.waiting(visit) } ?? nil
+      try await parts.load("Approvals") { try await ApprovalPages.waiting(context) } ?? nil
     let summary = attention?.summary ?? SummarizeJobsResponse()
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
       HTML.callout(
         .failed, "Node <b>\(member.name)</b> is not responding at \(HTML.code(member.address)).",
-        actions: visit.button("View cluster", .cluster, for: .viewer))
+        actions: context.button("View cluster", .cluster, for: .viewer))
     }
     // Lost events cannot be recovered, so they are shown but do not count as needing attention.
     let withDeadLetters = withAlerts.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
@@ -65,7 +65,7 @@ enum OverviewPage {
     let verdict: String
     if let needy, !status.leader.isEmpty, !status.codedWarnings.contains(where: StatusStrip.shows) {
       verdict = needy
-    } else if !isClusterWell || !findings.isEmpty || visit.node.isStale {
+    } else if !isClusterWell || !findings.isEmpty || context.node.isStale {
       verdict = clusterVerdict
     } else if approvals?.executions.isEmpty == false {
       verdict = "Executions are waiting for approval"
@@ -73,15 +73,15 @@ enum OverviewPage {
       verdict = "Some checks could not be completed"
     } else {
       verdict =
-        visit.module.isEmpty
-        ? "Nothing needs attention" : "Nothing in \(visit.module) needs attention"
+        context.module.isEmpty
+        ? "Nothing needs attention" : "Nothing in \(context.module) needs attention"
     }
     // Per-minute counts exist for the cluster and for each job, but not for a set of jobs.
-    let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
+    let isWhole = context.module.isEmpty && context.overCluster.may(.viewer)
     let recent = try await parts.load("Recent activity") {
-      try await activity(running: summary.count("RUNNING"), isWhole: isWhole, visit)
+      try await activity(running: summary.count("RUNNING"), isWhole: isWhole, context)
     }
-    let checklist = try await parts.load("Setup") { try await SetupChecklist.html(status, visit) }
+    let checklist = try await parts.load("Setup") { try await SetupChecklist.html(status, context) }
     // The statistics read every job and its daily counts, so larger clusters refresh less often.
     let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
     return Page(
@@ -89,11 +89,13 @@ enum OverviewPage {
       [
         .heading(
           .text(verdict),
-          actions: [visit.button("Incidents", .incidents, for: .viewer), FreezePages.button(visit)]),
-        HTML(down), visit.callouts(warnings), parts.failures, summary.cutWarning,
+          actions: [
+            context.button("Incidents", .incidents, for: .viewer), FreezePages.button(context),
+          ]),
+        HTML(down), context.callouts(warnings), parts.failures, summary.cutWarning,
         findings, alerts?.html ?? "", attention?.html ?? "",
-        ConsumerPages.attention(withAlerts, visit),
-        ApprovalPages.section(approvals, visit), checklist ?? "",
+        ConsumerPages.attention(withAlerts, context),
+        ApprovalPages.section(approvals, context), checklist ?? "",
         attention == nil ? "" : tiles(summary, isWhole ? status : nil), recent ?? "",
       ])
   }
@@ -107,18 +109,19 @@ enum OverviewPage {
     return "\(list) need\(needy.reduce(0) { $0 + $1.count } == 1 ? "s" : "") attention"
   }
 
-  private static func activity(running: UInt64, isWhole: Bool, _ visit: RequestContext) async throws
+  private static func activity(running: UInt64, isWhole: Bool, _ context: RequestContext)
+    async throws
     -> HTML
   {
-    let operations: ListOperationsResponse? = try await visit.readIfServed(
+    let operations: ListOperationsResponse? = try await context.readIfServed(
       Methods.OperationService.listOperations,
       ListOperationsRequest(pageSize: 5, filter: "state = RUNNING"))
     let underWay = OperationPages.table(operations?.operations ?? [])
-    let days: ListJobDaysResponse = try await visit.read(
-      Methods.JobService.listJobDays, ListJobDaysRequest(module: visit.module))
+    let days: ListJobDaysResponse = try await context.read(
+      Methods.JobService.listJobDays, ListJobDaysRequest(module: context.module))
     return HTML([
-      try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
-      .columns(try await next(visit), try await longest(of: running, visit)),
+      try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, context),
+      .columns(try await next(context), try await longest(of: running, context)),
       .section(
         "Operations in progress",
         aside: operations?.nextPageToken.isEmpty == false ? .link("View all", .operations) : "",
@@ -150,13 +153,13 @@ enum OverviewPage {
     return #"<nav class="tiles" id="tiles" aria-label="Statistics">\#(tiles)</nav>"#
   }
 
-  private static func next(_ visit: RequestContext) async throws -> HTML {
+  private static func next(_ context: RequestContext) async throws -> HTML {
     var firsts: [ForecastResponse.Item] = []
     for _ in 0..<3 where firsts.count < 5 {
-      let forecast: ForecastResponse? = try await visit.readIfServed(
+      let forecast: ForecastResponse? = try await context.readIfServed(
         Methods.ScheduleService.forecast,
         ForecastRequest(
-          filter: FilterText.all([visit.moduleTerm] + firsts.map(\.others)), pageSize: 20))
+          filter: FilterText.all([context.moduleTerm] + firsts.map(\.others)), pageSize: 20))
       for item in forecast?.items ?? []
       where !firsts.contains(where: { $0.schedule == item.schedule }) {
         firsts.append(item)
@@ -173,18 +176,18 @@ enum OverviewPage {
       table.html(ifEmpty: "No runs are scheduled in the next 24 hours."))
   }
 
-  private static func longest(of running: UInt64, _ visit: RequestContext) async throws -> HTML {
+  private static func longest(of running: UInt64, _ context: RequestContext) async throws -> HTML {
     var table = Table(
       "longest", ["Job", "Execution", .init("Progress", .wide), .init("Duration", .number)])
-    for execution in try await visit.executions(
-      "state = RUNNING", visit.moduleTerm, maximum: 5, oldestFirst: true
+    for execution in try await context.executions(
+      "state = RUNNING", context.moduleTerm, maximum: 5, oldestFirst: true
     )
     .executions {
       table.add(
         execution.id,
         [
           .job(execution.job), .execution(execution.id), execution.why,
-          .duration(execution.age(at: visit.now)),
+          .duration(execution.age(at: context.now)),
         ])
     }
     let all = HTML.link(

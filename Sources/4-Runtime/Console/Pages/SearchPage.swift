@@ -16,17 +16,17 @@ struct SearchPage {
   private static let maxRead: UInt32 = 500
   private static let maxGuesses: UInt64 = 32
 
-  private let visit: RequestContext
+  private let context: RequestContext
   private let text: String
   private let words: [String]
   private var sections: [HTML] = []
   /// Links that continue the searches that stopped early.
   private var unfinished: [HTML] = []
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let text = visit.input["q"].trimmed.prefix(bytes: 400)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let text = context.input["q"].trimmed.prefix(bytes: 400)
     let search = TypedSearch(text, fields: ExecutionQuery.fields)
-    var page = SearchPage(visit: visit, text: text, words: search.words)
+    var page = SearchPage(context: context, text: text, words: search.words)
     if search.isFilter {
       page.add("Filter", [Hit(name: "Executions where " + text, link: .executions(where: text))])
     }
@@ -38,7 +38,7 @@ struct SearchPage {
       try await page.findOthers()
     }
     let box: HTML = """
-      <form class="filter" action="\(visit.here.withoutQuery)"><input name="q" \
+      <form class="filter" action="\(context.here.withoutQuery)"><input name="q" \
       aria-label="Search terms" value="\(value: text)" spellcheck="false" \
       autocapitalize="off"><button>Search</button></form>
       """
@@ -106,23 +106,23 @@ struct SearchPage {
   }
 
   private mutating func findIDs() async throws {
-    let applied = try await visit.node.identify(within: .seconds(5)).index
+    let applied = try await context.node.identify(within: .seconds(5)).index
     let guesses = SearchPage.ids(
-      endingIn: text, upTo: UInt64(visit.input["page"]) ?? UInt64(applied) ?? 0)
+      endingIn: text, upTo: UInt64(context.input["page"]) ?? UInt64(applied) ?? 0)
     var hits: [Hit] = []
     for id in guesses.ids {
-      if let one = try await visit.executionIfStored(id) {
+      if let one = try await context.executionIfStored(id) {
         hits.append(
           Hit(
             name: "\(one.job) \(id)", link: .execution(id), about: DisplayName.error(one.error),
             badge: one.badge))
       }
-      if let one: Event = try await visit.readIfServed(
+      if let one: Event = try await context.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: id))
       {
         hits.append(Hit(name: "\(one.name) \(id)", link: .event(id), about: "event"))
       }
-      if let one: Operation = try await visit.readIfServed(
+      if let one: Operation = try await context.readIfServed(
         Methods.OperationService.getOperation, GetOperationRequest(operation: id))
       {
         hits.append(Hit(name: "Operation \(id)", link: .operation(id), about: one.description))
@@ -130,12 +130,12 @@ struct SearchPage {
     }
     add("Matching IDs", hits)
     if let next = guesses.next {
-      unfinished.append(.link("older IDs", visit.here.with("page", String(next))))
+      unfinished.append(.link("older IDs", context.here.with("page", String(next))))
     }
   }
 
   private mutating func findJobs() async throws {
-    let list: SummarizeJobsResponse = try await visit.read(
+    let list: SummarizeJobsResponse = try await context.read(
       Methods.JobService.summarizeJobs,
       SummarizeJobsRequest(
         pageSize: UInt32(SearchPage.maxShown),
@@ -152,7 +152,7 @@ struct SearchPage {
       more: list.total > hits.count ? .link("View all \(list.total.of("job"))", all) : "")
     if list.note?.stoppedEarly == true { unfinished.append(.link("jobs", all)) }
     let named = FilterText.words(words, in: ["name"])
-    let schedules: ListSchedulesResponse = try await visit.read(
+    let schedules: ListSchedulesResponse = try await context.read(
       Methods.ScheduleService.listSchedules,
       ListSchedulesRequest(pageSize: UInt32(SearchPage.maxShown), filter: named))
     add(
@@ -162,7 +162,7 @@ struct SearchPage {
   }
 
   private mutating func findErrors() async throws {
-    let list = try await visit.executions(
+    let list = try await context.executions(
       FilterText.all(words.map { FilterText.term("error", $0, ":") }), maximum: 5)
     let hits = list.executions.map {
       Hit(
@@ -179,13 +179,13 @@ struct SearchPage {
 
   /// Searches the event types and also the latest events, because an event does not need a type.
   private mutating func findEvents() async throws {
-    let types: ListEventTypesResponse? = try await visit.readIfServed(
+    let types: ListEventTypesResponse? = try await context.readIfServed(
       Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: SearchPage.maxRead))
     sift(
       "Event types",
       types?.eventTypes.map { Hit(name: $0.name, link: $0.link, about: $0.description) },
       next: types?.nextPageToken, .eventTypes)
-    let list: ListEventsResponse? = try await visit.readIfServed(
+    let list: ListEventsResponse? = try await context.readIfServed(
       Methods.EventService.listEvents,
       ListEventsRequest(
         pageSize: 200,
@@ -200,7 +200,7 @@ struct SearchPage {
 
   private mutating func findOthers() async throws {
     let size = SearchPage.maxRead
-    let workers: ListWorkersResponse? = try await visit.readIfServed(
+    let workers: ListWorkersResponse? = try await context.readIfServed(
       Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size))
     let hosts = workers?.workers.map { worker in
       Hit(
@@ -209,24 +209,24 @@ struct SearchPage {
         badge: Badge.html(worker.state))
     }
     sift("Workers", hosts, next: workers?.nextPageToken, .workers)
-    let known: ListHostsResponse? = try await visit.readIfServed(
+    let known: ListHostsResponse? = try await context.readIfServed(
       Methods.HostService.listHosts, ListHostsRequest(pageSize: size, filter: "state = AWAY"))
     sift(
       "Offline hosts", known?.hosts.map { Hit(name: $0.name, link: .host($0.name)) },
       next: known?.nextPageToken, .hosts)
-    let modules: ListModulesResponse? = try await visit.readIfServed(
+    let modules: ListModulesResponse? = try await context.readIfServed(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: size))
     sift(
       "Modules",
       modules?.modules.map { Hit(name: $0.name, link: .module($0.name), about: $0.description) },
       next: modules?.nextPageToken, .modules)
-    let queues: ListQueuesResponse? = try await visit.readIfServed(
+    let queues: ListQueuesResponse? = try await context.readIfServed(
       Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))
     sift(
       "Queues",
       queues?.queues.map { Hit(name: $0.name, link: .queue($0.name), about: $0.description) },
       next: queues?.nextPageToken, .queues)
-    let consumers: ListConsumersResponse? = try await visit.readIfServed(
+    let consumers: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: size))
     sift(
       "Consumers",

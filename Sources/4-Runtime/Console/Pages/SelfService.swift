@@ -10,19 +10,20 @@ enum SelfService {
 
   /// Replaces a page with the list of jobs to run, for users who could see nothing on that page.
   static func instead(of render: @escaping Render) -> Render {
-    { visit in visit.isOnlyRunner ? try await list(visit) : try await render(visit) }
+    { context in context.isOnlyRunner ? try await list(context) : try await render(context) }
   }
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    let search = visit.input["q"].trimmed.prefix(bytes: 400)
-    var listing = Listing(visit, searching: "name", within: [FilterText.search(search, in: "name")])
+  static func list(_ context: RequestContext) async throws -> Page {
+    let search = context.input["q"].trimmed.prefix(bytes: 400)
+    var listing = Listing(
+      context, searching: "name", within: [FilterText.search(search, in: "name")])
     let list: ListJobsResponse = try await listing.read(
       Methods.JobService.listJobs,
-      ListJobsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListJobsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), context)
     var table = Table("jobs", ["Job", .init("Description", .wide), .actions])
     for job in listing.sorted(list.jobs, more: list.nextPageToken, by: \.name)
-    where visit.over(job).may(.runner) {
-      table.add(job.id, [.link(job.name, job.link), about(job), button(job, visit)])
+    where context.over(job).may(.runner) {
+      table.add(job.id, [.link(job.name, job.link), about(job), button(job, context)])
     }
     let hint: HTML =
       listing.filter.isEmpty
@@ -32,35 +33,36 @@ enum SelfService {
       "Run a job",
       [
         .heading("Run a job"), listing.refusal, table.html(ifEmpty: hint),
-        listing.pager(list.nextPageToken), try await runs(of: "", visit),
+        listing.pager(list.nextPageToken), try await runs(of: "", context),
       ])
   }
 
   /// Renders a job's usual page, or a short one if the user may only run the job.
-  static func jobPage(_ visit: RequestContext) async throws -> Page {
-    guard visit.isRunner, case let job = try await visit.job(), !visit.over(job).may(.viewer) else {
-      return try await JobPages.one(visit)
+  static func jobPage(_ context: RequestContext) async throws -> Page {
+    guard context.isRunner, case let job = try await context.job(), !context.over(job).may(.viewer)
+    else {
+      return try await JobPages.one(context)
     }
     return Page(
       job.name,
       [
-        .heading(.text(job.name), about: about(job), actions: [button(job, visit)]),
-        try await runs(of: job.name, visit),
+        .heading(.text(job.name), about: about(job), actions: [button(job, context)]),
+        try await runs(of: job.name, context),
       ])
   }
 
   /// Returns the form that runs a job without any overrides.
-  static func run(_ job: Job, _ visit: RequestContext) throws -> Form {
-    try visit.over(job).requireForForm(.runner)
-    let input = PayloadInput(schema: job.payloadSchema, visit)
+  static func run(_ job: Job, _ context: RequestContext) throws -> Form {
+    try context.over(job).requireForForm(.runner)
+    let input = PayloadInput(schema: job.payloadSchema, context)
     let fields = job.payloadSchema.isEmpty ? [] : input.fields
-    var form = Form("Run \(job.name)", fields, visit, back: job.link)
+    var form = Form("Run \(job.name)", fields, context, back: job.link)
     form.about = about(job)
     let shown = Passwords(schemas: [job.payloadSchema]).hiding(
       in: (try? input.payload(form.values)) ?? [])
     form.command = CLICommand("run", job.name).payload(shown, of: job)
     return form.submits("Run") { values in
-      let execution: Execution = try await visit.write(
+      let execution: Execution = try await context.write(
         Methods.JobService.executeJob,
         ExecuteJobRequest(job: job.name, payload: input.payload(values)))
       return .done(execution.disposition.notice, at: .execution(execution.id))
@@ -74,12 +76,12 @@ enum SelfService {
       (job.approval?.by ?? .unspecified) == .unspecified ? nil : .muted("Needs approval"))
   }
 
-  private static func button(_ job: Job, _ visit: RequestContext) -> HTML {
-    visit.button("Run…", job.link / "run", for: .runner)
+  private static func button(_ job: Job, _ context: RequestContext) -> HTML {
+    context.button("Run…", job.link / "run", for: .runner)
   }
 
-  private static func runs(of job: String, _ visit: RequestContext) async throws -> HTML {
-    let list = try await visit.executions(
+  private static func runs(of job: String, _ context: RequestContext) async throws -> HTML {
+    let list = try await context.executions(
       FilterText.term("job", job), #"parent = """#, maximum: maxRuns)
     var table = Table("runs", ["Execution", "Job", "State", "Created", .init("Details", .wide)])
     for run in list.executions {
@@ -91,7 +93,7 @@ enum SelfService {
         ])
     }
     return .section(
-      visit.isOnlyRunner || !job.isEmpty ? "Your recent runs" : "Recent runs",
+      context.isOnlyRunner || !job.isEmpty ? "Your recent runs" : "Recent runs",
       table.html(ifEmpty: "There are no recent runs."))
   }
 }

@@ -5,19 +5,19 @@ enum SetupChecklist {
   /// With more jobs than this, the overview omits the checklist and the calls that it needs.
   private static let maxJobs = 50
 
-  static func html(_ status: ClusterStatus, _ visit: RequestContext) async throws -> HTML {
+  static func html(_ status: ClusterStatus, _ context: RequestContext) async throws -> HTML {
     guard status.jobs <= maxJobs, !status.executions.isEmpty else { return "" }
     let create =
-      visit.button("New job…", .jobs / "-" / "new", isMain: true)
-      + visit.button("New flow…", .jobs / "-" / "new-flow")
-      + visit.button("Upload module…", .modules / "-" / "apply")
-    guard visit.overCluster.may(.admin) else {
+      context.button("New job…", .jobs / "-" / "new", isMain: true)
+      + context.button("New flow…", .jobs / "-" / "new-flow")
+      + context.button("Upload module…", .modules / "-" / "apply")
+    guard context.overCluster.may(.admin) else {
       return .callout(.running, status.jobs == 0 ? "No jobs yet." : "", actions: create)
     }
-    let hosts: ListHostsResponse? = try await visit.readIfServed(
+    let hosts: ListHostsResponse? = try await context.readIfServed(
       Methods.HostService.listHosts, ListHostsRequest(pageSize: 2))
-    let settings = try await NoticeForms.storedSettings(visit)
-    let canAlert = settings.reachesOperators(channels: try await NoticePages.allChannels(visit))
+    let settings = try await NoticeForms.storedSettings(context)
+    let canAlert = settings.reachesOperators(channels: try await NoticePages.allChannels(context))
     var (items, done) = ([HTML](), 0)
     func add(_ title: String, _ isDone: Bool, _ about: HTML, _ actions: HTML = "") {
       if isDone { done += 1 }
@@ -32,15 +32,15 @@ enum SetupChecklist {
     add(
       "Choose where alerts go", canAlert,
       "Enter a mail server and the operators' addresses, or subscribe a webhook to all jobs.",
-      visit.button("Set up email…", .noticeSettings)
-        + visit.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
+      context.button("Set up email…", .noticeSettings)
+        + context.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
     add(
       "Add a second host", (hosts?.hosts.count ?? 0) > 1,
       "Start a worker on another machine, or reach that machine through SSH.",
-      JoinForm.button(visit) + visit.button("Add SSH host…", HostForm.link))
+      JoinForm.button(context) + context.button("Add SSH host…", HostForm.link))
     add(
       "Run three nodes", status.voters >= 3, "Three nodes keep running if one of them fails.",
-      visit.button("Add member…", ClusterPage.members / "-" / "add"))
+      context.button("Add member…", ClusterPage.members / "-" / "add"))
     let save = CLICommand("snapshot save", "backup.carillon")
       .option("endpoint", status.addresses.joined(separator: ","))
     add(

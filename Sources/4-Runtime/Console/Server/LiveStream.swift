@@ -24,13 +24,15 @@ struct LiveStream: Sendable {
   /// cannot keep one open polls instead.
   private static let briefTime = TimeSpan.milliseconds(300)
 
-  func response(_ cursor: some StreamCursor, _ visit: RequestContext, _ render: @escaping Renderer)
+  func response(
+    _ cursor: some StreamCursor, _ context: RequestContext, _ render: @escaping Renderer
+  )
     throws
     -> Response
   {
-    let stream = try visit.node.access.open(cursor, visit.node.options(isRead: true))
-    let isBrief = visit.input["brief"] == "1"
-    let silence = isBrief ? LiveStream.briefTime : visit.node.access.heartbeat
+    let stream = try context.node.access.open(cursor, context.node.options(isRead: true))
+    let isBrief = context.input["brief"] == "1"
+    let silence = isBrief ? LiveStream.briefTime : context.node.access.heartbeat
     let body = ResponseBody { writer in
       var last = "end"
       do {

@@ -52,12 +52,12 @@ struct ModuleSwitch: Sendable {
   }
 
   /// Returns nothing if there are no modules to choose between.
-  func html(_ visit: RequestContext) -> HTML {
-    guard names.count > 1 || isCut || !visit.module.isEmpty else { return "" }
-    let action = ModuleSwitch.address.with("next", visit.here.text)
+  func html(_ context: RequestContext) -> HTML {
+    guard names.count > 1 || isCut || !context.module.isEmpty else { return "" }
+    let action = ModuleSwitch.address.with("next", context.here.text)
     let choices = ([""] + names).map { name -> HTML in
       """
-      <button name="module" value="\(value: name)"\(if: name == visit.module, #" aria-current="true""#)>\
+      <button name="module" value="\(value: name)"\(if: name == context.module, #" aria-current="true""#)>\
       \(name.isEmpty ? "All modules" : name)</button>
       """
     }
@@ -67,7 +67,7 @@ struct ModuleSwitch: Sendable {
       """
     return """
       <details id="module-switch" \
-      data-module="\(value: visit.module)"><summary>\(visit.module.isEmpty ? "All modules" : "Module: " + visit.module)</summary><div \
+      data-module="\(value: context.module)"><summary>\(context.module.isEmpty ? "All modules" : "Module: " + context.module)</summary><div \
       class="menu"><form method="post" \
       action="\(action)">\(choices)</form>\(if: isCut, other)</div></details>
       """

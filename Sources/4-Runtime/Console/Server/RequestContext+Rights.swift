@@ -18,10 +18,10 @@ extension RequestContext {
   /// an attribute that the record lacks, and nil for one that is not known yet.
   func over(module: String? = "", queue: String? = "", name: String? = "") -> RequestContext {
     guard !identity.bindings.isEmpty else { return self }
-    var visit = self
-    visit.identity.role = .unspecified
-    visit.identity.bindings.removeAll { !$0.covers(module: module, queue: queue, name: name) }
-    return visit
+    var context = self
+    context.identity.role = .unspecified
+    context.identity.bindings.removeAll { !$0.covers(module: module, queue: queue, name: name) }
+    return context
   }
 
   /// Throws instead of showing a form that the user could fill in but not submit. A form that was posted

@@ -16,20 +16,20 @@ final class Views: Sendable {
   private let switches = SharedResults<ModuleSwitch>(
     fresh: .seconds(2), unchanged: .seconds(2), maximum: 256)
 
-  func complete(_ visit: RequestContext, _ admitted: VisitorCheck.Admitted) -> RequestContext {
-    var visit = visit
-    (visit.identity, visit.node) = (admitted.identity, admitted.node)
-    let (key, index, node) = (visit.rights, admitted.index, admitted.node)
-    visit.status = { [statuses] in
+  func complete(_ context: RequestContext, _ admitted: VisitorCheck.Admitted) -> RequestContext {
+    var context = context
+    (context.identity, context.node) = (admitted.identity, admitted.node)
+    let (key, index, node) = (context.rights, admitted.index, admitted.node)
+    context.status = { [statuses] in
       try await statuses.value(key, at: .now, index: index) {
         try await node.read(Methods.ClusterService.getStatus, GetStatusRequest())
       }
     }
-    return visit
+    return context
   }
 
   /// Renders a complete page. It is never shared, so that users see their own changes immediately.
-  func show(_ visit: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page)
+  func show(_ context: RequestContext, _ headers: HTTPFields, _ render: () async throws -> Page)
     async throws
     -> Response
   {
@@ -41,25 +41,27 @@ final class Views: Sendable {
       page = Page(problem.failure, problem.status)
     }
     // Otherwise the first refresh could show older content than this page.
-    refreshed.forget(Views.key(visit))
+    refreshed.forget(Views.key(context))
     let notice = Cookie.notice.value(in: headers)
     let document = page.document(
-      for: visit, strip: await Views.strip(visit), modules: await moduleSwitch(visit),
+      for: context, strip: await Views.strip(context), modules: await moduleSwitch(context),
       notice: WriteWarnings.html(notice ?? "", above: page))
-    var response = Body(await visit.namingPeople(in: document), compresses: visit.purpose == .view)
-      .response(status: page.status, to: headers)
+    var response = Body(
+      await context.namingPeople(in: document), compresses: context.purpose == .view
+    )
+    .response(status: page.status, to: headers)
     if notice != nil { response.headers.append(Cookie.notice.set(nil)) }
     return response
   }
 
   /// Returns the parts of a page that change, or 304 if they are unchanged.
   func refresh(
-    _ visit: RequestContext, at index: String, _ headers: HTTPFields,
+    _ context: RequestContext, at index: String, _ headers: HTTPFields,
     _ render: @escaping @Sendable () async throws -> (Page, RequestContext)
   ) async throws -> Response {
-    let body = try await refreshed.value(Views.key(visit), at: .now, index: index) {
-      let (page, visit) = try await render()
-      return Body(await visit.namingPeople(in: Views.strip(visit) + page.main))
+    let body = try await refreshed.value(Views.key(context), at: .now, index: index) {
+      let (page, context) = try await render()
+      return Body(await context.namingPeople(in: Views.strip(context) + page.main))
     }
     var response =
       headers[.ifNoneMatch] == body.tag
@@ -75,19 +77,19 @@ final class Views: Sendable {
     switches.forgetAll()
   }
 
-  private static func key(_ visit: RequestContext) -> String {
-    "\(visit.here.text) \(visit.module) \(visit.rights)"
+  private static func key(_ context: RequestContext) -> String {
+    "\(context.here.text) \(context.module) \(context.rights)"
   }
 
-  private func moduleSwitch(_ visit: RequestContext) async -> HTML {
-    guard ModuleSwitch.isShown(at: visit.here), visit.may(.viewer) else { return "" }
-    let known = try? await switches.value(visit.rights, at: .now, index: "") {
-      try await ModuleSwitch.read(visit.node)
+  private func moduleSwitch(_ context: RequestContext) async -> HTML {
+    guard ModuleSwitch.isShown(at: context.here), context.may(.viewer) else { return "" }
+    let known = try? await switches.value(context.rights, at: .now, index: "") {
+      try await ModuleSwitch.read(context.node)
     }
-    return (known ?? ModuleSwitch()).html(visit)
+    return (known ?? ModuleSwitch()).html(context)
   }
 
-  private static func strip(_ visit: RequestContext) async -> HTML {
-    StatusStrip.html(visit.may(.viewer) ? try? await visit.status() : nil, visit)
+  private static func strip(_ context: RequestContext) async -> HTML {
+    StatusStrip.html(context.may(.viewer) ? try? await context.status() : nil, context)
   }
 }

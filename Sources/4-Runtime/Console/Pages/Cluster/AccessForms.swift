@@ -4,7 +4,7 @@ import Units
 
 /// The forms that grant and revoke roles and tokens.
 enum AccessForms {
-  static func grant(_ visit: RequestContext) async throws -> Form {
+  static func grant(_ context: RequestContext) async throws -> Form {
     let roles = Access.Role.grantable.reversed().map { (value: $0.word, label: $0.name) }
     let narrowings = [
       ("modules", "Modules"), ("queues", "Queues"), ("names", "Names (* is a wildcard)"),
@@ -30,7 +30,7 @@ enum AccessForms {
       + narrowings.map {
         Field($0, $1, hint: "Separate values with commas.").under("Limit the scope")
       }
-    var form = Form("Grant a role", fields, visit, back: .access)
+    var form = Form("Grant a role", fields, context, back: .access)
     form.about = "If the principal already has this role, its scope is replaced."
     let isExternal = form["principal"].contains(":")
     form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
@@ -49,12 +49,12 @@ enum AccessForms {
         modules: values.list("modules"),
         names: values.list("names"), queues: values.list("queues"), owner: values.text("owner"))
       guard !isExternal, let days: UInt16 = try values.number("lifetime"), days > 0 else {
-        try await visit.perform(
+        try await context.perform(
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))
         return .done("Granted.", at: .access)
       }
       let token = Token(principal: binding.principal, fixedExpiry: values.flag("fixed_expiry"))
-      return try await issue(Methods.AccessService.createToken, to: binding.principal, visit) {
+      return try await issue(Methods.AccessService.createToken, to: binding.principal, context) {
         CreateTokenRequest(
           token: token, lifetime: .hours(24 * Int64(days)),
           secretHash: $0, binding: binding)
@@ -62,8 +62,8 @@ enum AccessForms {
     }
   }
 
-  static func rotate(_ visit: RequestContext) async throws -> Form {
-    let token = try await token(visit)
+  static func rotate(_ context: RequestContext) async throws -> Form {
+    let token = try await token(context)
     let overlaps = [
       ("0s", "Immediately"), ("1h", "In 1 hour"), ("24h", "In 1 day"), ("168h", "In 1 week"),
     ]
@@ -73,7 +73,7 @@ enum AccessForms {
         "lifetime", "New token lifetime in days", .number,
         hint: "Default: the lifetime of the old token."),
     ]
-    var form = Form("Rotate token of \(token.principal)", fields, visit, back: .access)
+    var form = Form("Rotate token of \(token.principal)", fields, context, back: .access)
     form.about = """
       \(HTML.code(token.id)) is replaced by a new token. Its console sessions end when the old \
       token expires.
@@ -83,7 +83,7 @@ enum AccessForms {
     return form.submits("Rotate") { values in
       let overlap = try values.duration("overlap")
       let days: UInt16? = try values.number("lifetime")
-      return try await issue(Methods.AccessService.rotateToken, to: token.principal, visit) {
+      return try await issue(Methods.AccessService.rotateToken, to: token.principal, context) {
         RotateTokenRequest(
           token: token.id, overlap: overlap, lifetime: days.map { .hours(24 * Int64($0)) },
           secretHash: $0)
@@ -93,14 +93,14 @@ enum AccessForms {
 
   /// Generates a token, sends the request with its hash, and shows the token.
   static func issue(
-    _ method: Messages.Method, to principal: String, _ visit: RequestContext,
+    _ method: Messages.Method, to principal: String, _ context: RequestContext,
     page: ((AccessToken) -> Page)? = nil, request: (Bytes) -> some WireMessage
   ) async throws -> Form.Outcome {
     var random = SystemRandomNumberGenerator()
     let token = AccessToken(using: &random)
     do {
-      let _: CreateTokenResponse = try await visit.node.write(
-        method, request(token.hash.bytes), form: visit.input[Form.keyName], isDrawn: true)
+      let _: CreateTokenResponse = try await context.node.write(
+        method, request(token.hash.bytes), form: context.input[Form.keyName], isDrawn: true)
     } catch let problem as HTTPProblem where problem.failure.reason == .idempotencyKeyReused {
       return .done(
         "This form has already created a token. If you did not copy it, revoke it.", at: .access)
@@ -114,18 +114,18 @@ enum AccessForms {
     return .show(Page("New token", refresh: 0, [shown]))
   }
 
-  private static func token(_ visit: RequestContext) async throws -> Token {
-    let list: ListTokensResponse = try await visit.read(
-      Methods.AccessService.listTokens, ListTokensRequest(pageSize: 1_000, filter: owner(visit)))
-    guard let token = list.tokens.first(where: { $0.id == visit.name }) else {
-      throw Failure.notFound("token", visit.name)
+  private static func token(_ context: RequestContext) async throws -> Token {
+    let list: ListTokensResponse = try await context.read(
+      Methods.AccessService.listTokens, ListTokensRequest(pageSize: 1_000, filter: owner(context)))
+    guard let token = list.tokens.first(where: { $0.id == context.name }) else {
+      throw Failure.notFound("token", context.name)
     }
     return token
   }
 
-  static func revoke(_ visit: RequestContext) async throws -> Form {
-    let token = try await token(visit)
-    var form = Form("Revoke token of \(token.principal)", [], visit, back: .access)
+  static func revoke(_ context: RequestContext) async throws -> Form {
+    let token = try await token(context)
+    var form = Form("Revoke token of \(token.principal)", [], context, back: .access)
     form.about =
       "\(HTML.code(token.id)) stops working immediately, and its open streams are closed."
     if token.parent.isEmpty {
@@ -134,25 +134,26 @@ enum AccessForms {
     form.destroys = true
     form.command = CLICommand("access revoke").option("id", token.id)
     return form.submits("Revoke", done: "Revoked.") { _ in
-      try await visit.perform(
+      try await context.perform(
         Methods.AccessService.revokeToken, RevokeTokenRequest(token: token.id))
     }
   }
 
-  static func unbind(_ visit: RequestContext) async throws -> Form {
-    let list: ListBindingsResponse = try await visit.read(
-      Methods.AccessService.listBindings, ListBindingsRequest(pageSize: 1_000, filter: owner(visit))
+  static func unbind(_ context: RequestContext) async throws -> Form {
+    let list: ListBindingsResponse = try await context.read(
+      Methods.AccessService.listBindings,
+      ListBindingsRequest(pageSize: 1_000, filter: owner(context))
     )
-    guard let binding = list.bindings.first(where: { $0.id == visit.name }) else {
-      throw Failure.notFound("binding", visit.name)
+    guard let binding = list.bindings.first(where: { $0.id == context.name }) else {
+      throw Failure.notFound("binding", context.name)
     }
     var form = Form(
-      "Remove role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
+      "Remove role \(binding.role.name) from \(binding.principal)", [], context, back: .access)
     form.about = "The principal keeps its tokens and its other roles."
     (form.destroys, form.version) = (true, binding.version)
     form.command = CLICommand("access revoke").option("binding", binding.name)
     return form.submits("Remove", done: "Removed.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.AccessService.deleteBinding,
         DeleteBindingRequest(binding: binding.name, expectedVersion: values.version))
     }
@@ -160,7 +161,7 @@ enum AccessForms {
 
   /// Returns a filter for the principal in the URL. The API can read tokens and bindings only as
   /// lists.
-  private static func owner(_ visit: RequestContext) -> String {
-    FilterText.term("principal", visit.input["of"])
+  private static func owner(_ context: RequestContext) -> String {
+    FilterText.term("principal", context.input["of"])
   }
 }

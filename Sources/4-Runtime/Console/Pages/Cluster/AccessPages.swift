@@ -3,18 +3,18 @@ import Units
 
 /// `/cluster/access` and `/cluster/audit`: roles, tokens and the audit log.
 enum AccessPages {
-  static func access(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "principal")
+  static func access(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "principal")
     let bindings: ListBindingsResponse = try await listing.read(
       Methods.AccessService.listBindings,
       ListBindingsRequest(
-        pageSize: Listing.pageSize, pageToken: visit.input["page.roles"], filter: listing.filter),
-      visit)
+        pageSize: Listing.pageSize, pageToken: context.input["page.roles"], filter: listing.filter),
+      context)
     let tokens: ListTokensResponse = try await listing.read(
       Methods.AccessService.listTokens,
       ListTokensRequest(
         pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter),
-      visit)
+      context)
     var roles = Table(
       "bindings", ["Principal", "Role", .init("Scope", .wide), .init("Granted", .minor), .actions])
     for binding in bindings.bindings {
@@ -24,7 +24,7 @@ enum AccessPages {
         [
           principal(binding.principal), .text(binding.role.name), scope(binding),
           .time(binding.createTime),
-          visit.button("Remove…", remove.with("of", binding.principal), for: .admin),
+          context.button("Remove…", remove.with("of", binding.principal), for: .admin),
         ])
     }
     var proofs = Table(
@@ -45,8 +45,8 @@ enum AccessPages {
         [
           principal(token.principal),
           .code(token.id), kind, .time(token.expireTime),
-          (canRotate ? visit.button("Rotate…", rotate, for: .admin) : "")
-            + visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
+          (canRotate ? context.button("Rotate…", rotate, for: .admin) : "")
+            + context.button("Revoke…", revoke.with("of", token.principal), for: .admin),
         ])
     }
     let open = HTML.callout(
@@ -60,12 +60,12 @@ enum AccessPages {
       [
         ClusterPage.heading(
           actions: [
-            visit.button("People", PeoplePages.address, for: .admin),
-            visit.button("Single sign-on", Issuer.home, for: .admin),
-            visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
+            context.button("People", PeoplePages.address, for: .admin),
+            context.button("Single sign-on", Issuer.home, for: .admin),
+            context.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
           ],
-          visit),
-        visit.identity.accessEnabled ? "" : open,
+          context),
+        context.identity.accessEnabled ? "" : open,
         listing.box(example: "Search by principal"),
         .section(
           "Roles",
@@ -78,11 +78,11 @@ enum AccessPages {
       ])
   }
 
-  static func audit(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "principal")
+  static func audit(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "principal")
     let list: ListAuditEventsResponse = try await listing.read(
       Methods.AccessService.listAuditEvents,
-      ListAuditEventsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListAuditEventsRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     var table = Table(
       "audit", changes: .held,
       [
@@ -118,7 +118,7 @@ enum AccessPages {
     return Page(
       "Audit", refresh: 2,
       [
-        ClusterPage.heading(visit),
+        ClusterPage.heading(context),
         listing.box(example: "Search by principal, or filter: code != 0 for failed requests"),
         table.html(ifEmpty: nothing), listing.pager(list.nextPageToken, list.note),
       ])

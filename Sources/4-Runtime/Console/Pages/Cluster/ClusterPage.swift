@@ -5,34 +5,34 @@ import Units
 enum ClusterPage {
   static let members = Link.cluster / "members"
 
-  static func heading(about: HTML = "", actions: [HTML] = [], _ visit: RequestContext) -> HTML {
+  static func heading(about: HTML = "", actions: [HTML] = [], _ context: RequestContext) -> HTML {
     var views: [(HTML, Link)] = [("Members", .cluster)]
-    if visit.overCluster.may(.viewer) { views.append(("Settings", SettingsPages.link)) }
-    if visit.overCluster.may(.admin) {
+    if context.overCluster.may(.viewer) { views.append(("Settings", SettingsPages.link)) }
+    if context.overCluster.may(.admin) {
       views += [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)]
     }
     return .heading("Cluster", about: about, actions: actions)
-      + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
+      + .tabs("Views", views.map { ($0, $1, $1.segments == context.here.segments) })
   }
 
-  static func confirmTime(_ visit: RequestContext) async throws -> Form {
+  static func confirmTime(_ context: RequestContext) async throws -> Form {
     let method = Methods.ClusterService.confirmTime
-    let plan: ConfirmTimeResponse = try await visit.read(
+    let plan: ConfirmTimeResponse = try await context.read(
       method, ConfirmTimeRequest(validateOnly: true))
     let times = [plan.previousTime, plan.time].map { String(($0 ?? .epoch).description.prefix(19)) }
-    var form = Form("Confirm time", [], visit, back: .cluster)
+    var form = Form("Confirm time", [], context, back: .cluster)
     form.about = """
       The cluster's time changes from \(times[0]) to \(times[1]) UTC. Confirm only if the second time \
       is correct, because retention deletes history by it.
       """
     form.command = CLICommand("cluster confirm-time")
     return form.submits("Confirm", done: "The cluster follows the nodes' clocks.") { _ in
-      try await visit.perform(method, ConfirmTimeRequest())
+      try await context.perform(method, ConfirmTimeRequest())
     }
   }
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let status = try await visit.status()
+  static func render(_ context: RequestContext) async throws -> Page {
+    let status = try await context.status()
     var table = Table(
       "members",
       [
@@ -50,7 +50,7 @@ enum ClusterPage {
           hasStatistics ? .text(ByteCount(member.freeBytes).description) : "",
           .duration(member.uptime),
           .text(member.version),
-          status.members.count > 1 ? actions(member, visit.overCluster) : "",
+          status.members.count > 1 ? actions(member, context.overCluster) : "",
         ])
     }
     let spare =
@@ -62,14 +62,14 @@ enum ClusterPage {
         The cluster keeps running if \(status.tolerates.of("voter")) \
         \(status.tolerates == 1 ? "fails" : "fail" as String).
         """
-    let add = visit.overCluster.button("Add member…", members / "-" / "add", for: .admin)
+    let add = context.overCluster.button("Add member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [
-        heading(actions: [add], visit),
+        heading(actions: [add], context),
         #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
         #"<p class="about">\#(spare)</p>"#,
-        visit.callouts(status.codedWarnings.filter { !StatusStrip.shows($0) }),
+        context.callouts(status.codedWarnings.filter { !StatusStrip.shows($0) }),
         table.html,
         .section(
           "Details",
@@ -116,13 +116,13 @@ enum ClusterPage {
         ? .muted(.text(member.workers.of("worker slot"))) : nil)
   }
 
-  private static func actions(_ member: ClusterMember, _ visit: RequestContext) -> HTML {
+  private static func actions(_ member: ClusterMember, _ context: RequestContext) -> HTML {
     let link = members / member.name
     return HTML([
       member.up && member.role == .follower && member.impairment == .unspecified
-        ? visit.button("Make leader…", link / "lead", for: .admin) : "",
-      member.role == .learner ? visit.button("Promote…", link / "promote", for: .admin) : "",
-      visit.button("Remove…", link / "remove", for: .admin),
+        ? context.button("Make leader…", link / "lead", for: .admin) : "",
+      member.role == .learner ? context.button("Promote…", link / "promote", for: .admin) : "",
+      context.button("Remove…", link / "remove", for: .admin),
     ])
   }
 }

@@ -59,22 +59,22 @@ extension Issuer: EditableResource {
     return people + programs.under("Programs and proxies") + more.under("More settings")
   }
 
-  static func find(_ visit: RequestContext) async throws -> Issuer {
-    try await visit.read(Methods.AccessService.getIssuer, GetIssuerRequest(issuer: visit.name))
+  static func find(_ context: RequestContext) async throws -> Issuer {
+    try await context.read(Methods.AccessService.getIssuer, GetIssuerRequest(issuer: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(Methods.AccessService.createIssuer, CreateIssuerRequest(issuer: self))
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(Methods.AccessService.createIssuer, CreateIssuerRequest(issuer: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.AccessService.updateIssuer,
       UpdateIssuerRequest(issuer: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.AccessService.deleteIssuer,
       DeleteIssuerRequest(issuer: name, expectedVersion: version))
   }

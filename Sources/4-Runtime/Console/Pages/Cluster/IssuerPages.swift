@@ -3,13 +3,13 @@ import Units
 
 /// `/cluster/access/issuers`: the OpenID Connect providers that the cluster trusts.
 enum IssuerPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListIssuersResponse = try await listing.read(
       Methods.AccessService.listIssuers,
       ListIssuersRequest(
         pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter),
-      visit)
+      context)
     var table = Table("issuers", ["Issuer", .init("URL", .wide), "Used by"])
     for issuer in list.issuers {
       table.add(
@@ -24,16 +24,16 @@ enum IssuerPages {
       example: "labels.team = billing",
       ifEmpty:
         "No issuers yet. Add your OpenID Connect provider to let people sign in with their accounts.",
-      visit)
+      context)
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let issuer = try await Issuer.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let issuer = try await Issuer.find(context)
     func code(_ text: String) -> HTML? { text.isEmpty ? nil : HTML.code(text) }
-    let grant = visit.button(
+    let grant = context.button(
       "Grant a role…", (Link.access / "grant").with("principal", "group:\(issuer.name)/"),
       for: .admin)
-    let test = visit.button("Test…", issuer.link / "test", for: .admin)
+    let test = context.button("Test…", issuer.link / "test", for: .admin)
     let facts: [(String, HTML?)] = [
       ("URL", code(issuer.url)), ("Client ID", code(issuer.clientId)),
       ("Name of the client secret", code(issuer.clientSecretName)),
@@ -56,18 +56,18 @@ enum IssuerPages {
       [
         .heading(
           "Issuer \(issuer.name)", about: .text(issuer.description),
-          actions: [grant, test] + issuer.editButtons(visit)),
+          actions: [grant, test] + issuer.editButtons(context)),
         .facts(facts),
       ])
   }
 
-  static func test(_ visit: RequestContext) async throws -> Form {
-    let issuer = try await Issuer.find(visit)
-    var form = Form("Test issuer \(issuer.name)", [], visit, back: issuer.link)
+  static func test(_ context: RequestContext) async throws -> Form {
+    let issuer = try await Issuer.find(context)
+    var form = Form("Test issuer \(issuer.name)", [], context, back: issuer.link)
     form.about =
       "This node reads the provider's configuration and keys from \(HTML.code(issuer.url))."
     return form.submits("Test", done: "The provider has responded within the last minute.") { _ in
-      let _: SignInOptions = try await visit.read(
+      let _: SignInOptions = try await context.read(
         Methods.AccessService.getSignInOptions, GetSignInOptionsRequest(issuer: issuer.name))
     }
   }

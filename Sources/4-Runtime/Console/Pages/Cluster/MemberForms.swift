@@ -3,28 +3,28 @@ import Messages
 /// The forms that change the members or the leader. A membership change is rejected if the members
 /// have changed since the form was shown.
 enum MemberForms {
-  private static func form(_ title: String, _ fields: [Field] = [], _ visit: RequestContext)
+  private static func form(_ title: String, _ fields: [Field] = [], _ context: RequestContext)
     async throws
     -> Form
   {
-    let list: ListMembersResponse = try await visit.read(
+    let list: ListMembersResponse = try await context.read(
       Methods.ClusterService.listMembers, ListMembersRequest())
-    var form = Form(title, fields, visit, back: .cluster)
+    var form = Form(title, fields, context, back: .cluster)
     form.version = list.configurationIndex
     return form
   }
 
-  static func transfer(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Make \(visit.name) the leader", [], visit, back: .cluster)
+  static func transfer(_ context: RequestContext) async throws -> Form {
+    var form = Form("Make \(context.name) the leader", [], context, back: .cluster)
     form.about = "Writes pause for a few milliseconds. Running executions are not affected."
-    form.command = CLICommand("leader transfer", visit.name)
-    return form.submits("Transfer", done: "\(visit.name) is now the leader.") { _ in
-      try await visit.perform(
-        Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: visit.name))
+    form.command = CLICommand("leader transfer", context.name)
+    return form.submits("Transfer", done: "\(context.name) is now the leader.") { _ in
+      try await context.perform(
+        Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: context.name))
     }
   }
 
-  static func add(_ visit: RequestContext) async throws -> Form {
+  static func add(_ context: RequestContext) async throws -> Form {
     let fields = [
       Field("name", "Name", hint: "For example, n4.").required,
       Field(
@@ -32,7 +32,7 @@ enum MemberForms {
       ).required,
       Field("learner", "Add as a non-voting learner until it is promoted", .checkbox),
     ]
-    var form = try await form("Add member", fields, visit)
+    var form = try await form("Add member", fields, context)
     form.about =
       "The cluster accepts this node when it joins, and makes it a voter once it has caught up."
     form.command = CLICommand("member add", form["name"], form["address"]).flag(
@@ -40,7 +40,7 @@ enum MemberForms {
     ).flag("no-wait")
     return form.submits("Add", done: "Member added. Its row shows the command that starts it.") {
       values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ClusterService.addMember,
         AddMemberRequest(
           address: values.text("address"), name: values.text("name"),
@@ -49,39 +49,39 @@ enum MemberForms {
     }
   }
 
-  static func promote(_ visit: RequestContext) async throws -> Form {
-    var form = try await form("Promote \(visit.name) to voter", [], visit)
+  static func promote(_ context: RequestContext) async throws -> Form {
+    var form = try await form("Promote \(context.name) to voter", [], context)
     form.about = "The node will count toward the quorum."
-    form.command = CLICommand("member promote", visit.name)
-    return form.submits("Promote", done: "Promoted \(visit.name).") { values in
-      try await visit.perform(
+    form.command = CLICommand("member promote", context.name)
+    return form.submits("Promote", done: "Promoted \(context.name).") { values in
+      try await context.perform(
         Methods.ClusterService.promoteMember,
-        PromoteMemberRequest(member: visit.name, expectedConfigurationIndex: values.version))
+        PromoteMemberRequest(member: context.name, expectedConfigurationIndex: values.version))
     }
   }
 
-  static func remove(_ visit: RequestContext) async throws -> Form {
-    var form = try await form("Remove member \(visit.name)", [], visit)
-    let status = try await visit.status()
+  static func remove(_ context: RequestContext) async throws -> Form {
+    var form = try await form("Remove member \(context.name)", [], context)
+    let status = try await context.status()
     form.about =
       "The node is removed permanently. To rejoin, it must start with an empty data directory."
     form.destroys = true
-    form.command = CLICommand("member remove", visit.name)
-    try await form.tryOut(visit) { _ in
-      try await visit.perform(
+    form.command = CLICommand("member remove", context.name)
+    try await form.tryOut(context) { _ in
+      try await context.perform(
         Methods.ClusterService.removeMember,
-        RemoveMemberRequest(member: visit.name, validateOnly: true))
-      let voters = status.members.filter { $0.voter && $0.name != visit.name }
+        RemoveMemberRequest(member: context.name, validateOnly: true))
+      let voters = status.members.filter { $0.voter && $0.name != context.name }
       let spare = max(0, voters.count(where: \.up) - (voters.count / 2 + 1))
       return """
         <p>The cluster will have \(voters.count.of("voter")) and \
-        <b>\(spare == 0 ? "no redundancy" : "tolerate " + spare.of("node failure"))</b>.</p>\(if: visit.name == status.node, "<p>This node is serving the console. Switch to another node afterwards.</p>")
+        <b>\(spare == 0 ? "no redundancy" : "tolerate " + spare.of("node failure"))</b>.</p>\(if: context.name == status.node, "<p>This node is serving the console. Switch to another node afterwards.</p>")
         """
     }
-    return form.submits("Remove", done: "Removed \(visit.name).") { values in
-      try await visit.perform(
+    return form.submits("Remove", done: "Removed \(context.name).") { values in
+      try await context.perform(
         Methods.ClusterService.removeMember,
-        RemoveMemberRequest(member: visit.name, expectedConfigurationIndex: values.version))
+        RemoveMemberRequest(member: context.name, expectedConfigurationIndex: values.version))
     }
   }
 }

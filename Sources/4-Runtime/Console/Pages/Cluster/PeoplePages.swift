@@ -5,18 +5,18 @@ import Units
 enum PeoplePages {
   static let address = Link.access / "people"
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "display_name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "display_name")
     let list: ListPeopleResponse = try await listing.read(
       Methods.AccessService.listPeople,
-      ListPeopleRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListPeopleRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     var table = Table(
       "people",
       ["Person", "Principal", .init("Roles", .wide), .init("Signed in", .named), .actions])
     for person in list.people {
       let who = person.principal
       func button(_ label: String, _ path: String) -> HTML {
-        visit.button(label, (address / path).with("principal", who), for: .admin)
+        context.button(label, (address / path).with("principal", who), for: .admin)
       }
       let roles = person.bindings.map { "\($0.role.name) for \(AccessPages.scope($0))" as HTML }
       table.add(
@@ -40,35 +40,35 @@ enum PeoplePages {
       ])
   }
 
-  static func lock(_ visit: RequestContext) async throws -> Form {
-    let locks = visit.here.segments.last == "lock"
+  static func lock(_ context: RequestContext) async throws -> Form {
+    let locks = context.here.segments.last == "lock"
     let verb = locks ? "Lock out" : "Unlock"
     var form = Form(
-      verb, [Field("principal", "Email address or principal").required], visit, back: address)
+      verb, [Field("principal", "Email address or principal").required], context, back: address)
     form.about =
       locks
       ? "The person's tokens, sessions and streams end, and they cannot sign in until you unlock them."
       : "The person can sign in again, and has the same roles as before."
     form.command = CLICommand(locks ? "access lock" : "access unlock", form["principal"])
     return form.submits(verb, done: locks ? "Locked out." : "Unlocked.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.AccessService.setLockOut,
         SetLockOutRequest(principal: values.text("principal"), locked: locks))
     }
   }
 
-  static func token(_ visit: RequestContext) async throws -> Form {
+  static func token(_ context: RequestContext) async throws -> Form {
     let fields = [
       Field("principal", "Principal").required,
       Field("lifetime", "Token lifetime in days", .number, "90"),
     ]
-    var form = Form("New personal token", fields, visit, back: address)
+    var form = Form("New personal token", fields, context, back: address)
     form.about = "The token acts as the person, with the groups of their latest sign-in."
     form.command = CLICommand("access create-token", form["principal"]).option(
       "days", form["lifetime"])
     return form.submits("Create") { values in
       let (who, days): (String, UInt16?) = (values.text("principal"), try values.number("lifetime"))
-      return try await AccessForms.issue(Methods.AccessService.createToken, to: who, visit) {
+      return try await AccessForms.issue(Methods.AccessService.createToken, to: who, context) {
         CreateTokenRequest(
           token: Token(principal: who), lifetime: days.map { .hours(24 * Int64($0)) },
           secretHash: $0)
@@ -76,21 +76,21 @@ enum PeoplePages {
     }
   }
 
-  static func login(_ visit: RequestContext) async throws -> Form {
+  static func login(_ context: RequestContext) async throws -> Form {
     // A link must not fill in the code.
-    var blank = visit
-    blank.input.set("login_code", visit.purpose == .view ? nil : visit.input["login_code"])
+    var blank = context
+    blank.input.set("login_code", context.purpose == .view ? nil : context.input["login_code"])
     var form = Form(
       "Log in to clusterctl", [Field("login_code", "Code").required], blank, back: .overview)
     form.about = """
       Enter the code that <code>clusterctl login --browser</code> shows in your terminal. That terminal \
-      will act as \(HTML.person(visit.identity.principal)). <b>Never enter a code that somebody else \
+      will act as \(HTML.person(context.identity.principal)). <b>Never enter a code that somebody else \
       has sent you.</b>
       """
     return form.submits("Confirm", done: "clusterctl is now logged in.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.AccessService.signIn,
-        SignInRequest(login: visit.name, loginCode: values.text("login_code")))
+        SignInRequest(login: context.name, loginCode: values.text("login_code")))
     }
   }
 }

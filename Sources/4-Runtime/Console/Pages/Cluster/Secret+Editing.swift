@@ -37,22 +37,22 @@ extension Secret: EditableResource {
     ]
   }
 
-  static func find(_ visit: RequestContext) async throws -> Secret {
-    try await visit.read(Methods.SecretService.getSecret, GetSecretRequest(secret: visit.name))
+  static func find(_ context: RequestContext) async throws -> Secret {
+    try await context.read(Methods.SecretService.getSecret, GetSecretRequest(secret: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(Methods.SecretService.createSecret, CreateSecretRequest(secret: self))
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(Methods.SecretService.createSecret, CreateSecretRequest(secret: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.SecretService.updateSecret,
       UpdateSecretRequest(secret: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.SecretService.deleteSecret,
       DeleteSecretRequest(secret: name, expectedVersion: version))
   }

@@ -8,13 +8,14 @@ enum SecretPages {
     hint: "A single line, which is never shown again. To store a file, use the command below."
   ).required
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListSecretsResponse = try await listing.read(
       Methods.SecretService.listSecrets,
-      ListSecretsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit
+      ListSecretsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter),
+      context
     )
-    let keys: SecretKeys = try await visit.read(
+    let keys: SecretKeys = try await context.read(
       Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
     var table = Table(
       "secrets",
@@ -31,21 +32,21 @@ enum SecretPages {
         ])
     }
     let actions = [
-      visit.button("New secret…", .secrets / "-" / "new", for: .admin, isMain: true),
-      visit.button("Rotate key…", .secrets / "-" / "rotate", for: .admin),
+      context.button("New secret…", .secrets / "-" / "new", for: .admin, isMain: true),
+      context.button("Rotate key…", .secrets / "-" / "rotate", for: .admin),
     ]
     return Page(
       "Secrets", refresh: 5,
       [
-        ClusterPage.heading(actions: actions, visit), .warnings(keys.warnings),
+        ClusterPage.heading(actions: actions, context), .warnings(keys.warnings),
         listing.box(example: "Search by name, or filter: labels.team = billing"),
         table.html(ifEmpty: listing.nothing("secret", otherwise: "No secrets yet.")),
         listing.pager(list.nextPageToken), .section("Encryption keys", holders(keys)),
       ])
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let secret = try await Secret.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let secret = try await Secret.find(context)
     let uses = Link.audit.with("filter", FilterText.term("subject", secret.name))
     let details = HTML.facts([
       ("Available to", audience(secret)),
@@ -63,49 +64,49 @@ enum SecretPages {
         .heading(
           "\(HTML.link("Secret", .secrets)) \(secret.name)",
           about: .excerpt(secret.description, bytes: 4_000),
-          actions: [visit.button("Update value…", secret.link / "set", for: .admin)]
-            + secret.editButtons(visit)),
+          actions: [context.button("Update value…", secret.link / "set", for: .admin)]
+            + secret.editButtons(context)),
         .section("Details", details),
       ])
   }
 
   /// The value is not a `FormRow`, so that it never appears in the equivalent command.
-  static func create(_ visit: RequestContext) async throws -> Form {
+  static func create(_ context: RequestContext) async throws -> Form {
     let rows = Secret.rows(for: nil)
     let name = Field("name", "Name", hint: Secret.nameHint).required
     var form = Form(
-      "New secret", [name, value] + rows.map { $0.field(Secret()) }, visit, back: .secrets)
+      "New secret", [name, value] + rows.map { $0.field(Secret()) }, context, back: .secrets)
     form.command = rows.command(CLICommand("secret set", form["name"]), form.values)
     return form.submits("Create") { values in
       let secret = try rows.read(
         values, into: Secret(name: values.text("name"), value: values.bytes("value")))
-      try await secret.create(visit)
+      try await secret.create(context)
       return .done("Created.", at: secret.link)
     }
   }
 
-  static func set(_ visit: RequestContext) async throws -> Form {
-    let stored = try await Secret.find(visit)
-    var form = Form("Update value of \(stored.name)", [value], visit, back: stored.link)
+  static func set(_ context: RequestContext) async throws -> Form {
+    let stored = try await Secret.find(context)
+    var form = Form("Update value of \(stored.name)", [value], context, back: stored.link)
     (form.about, form.version) = (
       "Attempts that start from now on receive the new value.", stored.version
     )
     form.command = CLICommand("secret set", stored.name)
     return form.submits("Save", done: "Saved.") { values in
       try await Secret(name: stored.name, value: values.bytes("value")).update(
-        ["value"], version: values.version, visit)
+        ["value"], version: values.version, context)
     }
   }
 
-  static func rotate(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Rotate encryption key", [], visit, back: .secrets)
+  static func rotate(_ context: RequestContext) async throws -> Form {
+    var form = Form("Rotate encryption key", [], context, back: .secrets)
     form.about = """
       Re-encrypts all secrets with the last key in the key file. Before you continue, add a key \
       with \(HTML.code("clusterctl secret key new FILE")) and copy the file to every node.
       """
     form.command = CLICommand("secret key rotate")
     return form.submits("Rotate", done: "All secrets are now encrypted with the newest key.") { _ in
-      try await visit.perform(Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest())
+      try await context.perform(Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest())
     }
   }
 

@@ -13,27 +13,27 @@ enum SettingsPages {
   ]
   static let rows = groups.flatMap { $1.under($0) }
 
-  static func show(_ visit: RequestContext) async throws -> Page {
-    let stored = try await stored(visit)
+  static func show(_ context: RequestContext) async throws -> Page {
+    let stored = try await stored(context)
     let sections = groups.map { title, rows -> HTML in
       var table = Table(
         "settings-" + title.lowercased(), ["Setting", "Value", .init("Name in clusterctl", .minor)])
       for field in rows.map({ $0.field(stored) }) {
         table.add(field.name, [.text(field.label), value(field), .muted(.code(field.name))])
       }
-      let edit = visit.overCluster.button(
+      let edit = context.overCluster.button(
         "Edit \(title.lowercased())…", (link / "edit").with("group", title), for: .admin)
       return .section(title, aside: edit, table.html)
     }
     let author = HTML.author(of: Pause(author: stored.author, startTime: stored.updateTime))
     let about: HTML = author.isEmpty ? "" : "Settings were last changed \(author)."
-    let changes = try await changes(visit)
+    let changes = try await changes(context)
     return Page(
-      "Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections + [changes])
+      "Settings", refresh: 5, [ClusterPage.heading(about: about, context)] + sections + [changes])
   }
 
-  private static func changes(_ visit: RequestContext) async throws -> HTML {
-    let history: ListSettingsHistoryResponse? = try await visit.readIfServed(
+  private static func changes(_ context: RequestContext) async throws -> HTML {
+    let history: ListSettingsHistoryResponse? = try await context.readIfServed(
       Methods.SettingsService.listSettingsHistory, ListSettingsHistoryRequest(pageSize: 21))
     guard let history, history.settings.count > 1 else { return "" }
     var table = Table(
@@ -53,14 +53,14 @@ enum SettingsPages {
     return .section("Recent changes", table.html)
   }
 
-  static func edit(_ visit: RequestContext) async throws -> Form {
-    let stored = try await stored(visit)
+  static func edit(_ context: RequestContext) async throws -> Form {
+    let stored = try await stored(context)
     let fields = rows.map { row in
       var field = row.field(stored)
-      field.opensGroup = field.group == visit.input["group"]
+      field.opensGroup = field.group == context.input["group"]
       return field
     }
-    var form = Form("Edit settings", fields, visit, back: link)
+    var form = Form("Edit settings", fields, context, back: link)
     form.about = """
       Enter durations like 90s or 7d, and sizes like 512MiB. Clear a field to restore its \
       default. Reducing a retention limit deletes the data beyond the new limit.
@@ -69,7 +69,7 @@ enum SettingsPages {
     return form.submits("Save") { values in
       // An empty mask would mean every field.
       guard !values.changed.isEmpty else { return .done("No changes to save.", at: link) }
-      try await visit.perform(
+      try await context.perform(
         Methods.SettingsService.updateSettings,
         UpdateSettingsRequest(
           settings: try read(values), updateMask: values.changed, expectedVersion: values.version))
@@ -98,8 +98,8 @@ enum SettingsPages {
     return assigned.isEmpty ? reset : CLICommand(noun: "settings", "set", assigned).after(reset)
   }
 
-  private static func stored(_ visit: RequestContext) async throws -> Settings {
-    try await visit.read(Methods.SettingsService.getSettings, GetSettingsRequest())
+  private static func stored(_ context: RequestContext) async throws -> Settings {
+    try await context.read(Methods.SettingsService.getSettings, GetSettingsRequest())
   }
 
   private static func value(_ field: Field) -> HTML {

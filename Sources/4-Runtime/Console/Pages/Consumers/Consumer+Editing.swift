@@ -95,24 +95,24 @@ extension Consumer: EditableResource {
       hint: "How many times one chain of events may trigger this consumer's job again."),
   ]
 
-  static func find(_ visit: RequestContext) async throws -> Consumer {
-    try await visit.read(
-      Methods.ConsumerService.getConsumer, GetConsumerRequest(consumer: visit.name))
+  static func find(_ context: RequestContext) async throws -> Consumer {
+    try await context.read(
+      Methods.ConsumerService.getConsumer, GetConsumerRequest(consumer: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ConsumerService.createConsumer, CreateConsumerRequest(consumer: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ConsumerService.updateConsumer,
       UpdateConsumerRequest(consumer: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ConsumerService.deleteConsumer,
       DeleteConsumerRequest(consumer: name, expectedVersion: version))
   }

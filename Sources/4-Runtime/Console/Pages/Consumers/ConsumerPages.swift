@@ -18,11 +18,11 @@ enum ConsumerPages {
     "WINDOW_FULL": "Too many events are waiting behind unacknowledged events.",
   ]
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListConsumersResponse = try await listing.read(
       Methods.ConsumerService.listConsumers,
-      ListConsumersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListConsumersRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     var table = Table(
       "consumers",
       [
@@ -39,8 +39,8 @@ enum ConsumerPages {
           .line(
             .selection(one.filter),
             one.pause.map { .muted("paused \(HTML.author(of: $0, bytes: 160))") }), lag(one),
-          .duration(one.oldestPendingTime.map { visit.now - $0 }), .text(one.inFlight.grouped),
-          .count(one.deadLetters, one.link), .count(one.lost, one.link), pauseButton(one, visit),
+          .duration(one.oldestPendingTime.map { context.now - $0 }), .text(one.inFlight.grouped),
+          .count(one.deadLetters, one.link), .count(one.lost, one.link), pauseButton(one, context),
         ])
     }
     return Consumer.listPage(
@@ -49,21 +49,21 @@ enum ConsumerPages {
       ifEmpty: """
         No consumers yet. A consumer receives each matching event until it acknowledges the \
         event.
-        """, visit)
+        """, context)
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let consumer = try await Consumer.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let consumer = try await Consumer.find(context)
     let actions = [
-      consumer.pause == nil ? pauseButton(consumer, visit) : "",
-      visit.over(name: consumer.name).button("Seek…", consumer.link / "seek"),
-      consumer.lag > 0 && !consumer.lagging ? skipButton(consumer.name, visit) : "",
-      visit.over(name: consumer.name).button(
+      consumer.pause == nil ? pauseButton(consumer, context) : "",
+      context.over(name: consumer.name).button("Seek…", consumer.link / "seek"),
+      consumer.lag > 0 && !consumer.lagging ? skipButton(consumer.name, context) : "",
+      context.over(name: consumer.name).button(
         "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let statistics = HTML.facts([
       ("Lag", lag(consumer)),
-      ("Oldest pending", .duration(consumer.oldestPendingTime.map { visit.now - $0 })),
+      ("Oldest pending", .duration(consumer.oldestPendingTime.map { context.now - $0 })),
       (consumer.job.isEmpty ? "Last event fetched" : "Last run enqueued", lastDelivery(consumer)),
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
@@ -72,29 +72,29 @@ enum ConsumerPages {
       ("Dead letters", .text(consumer.deadLetters.grouped)),
     ])
     return Page(
-      "Consumer \(consumer.name)", refresh: visit.input["filter"].isEmpty ? 2 : Page.slowRefresh,
+      "Consumer \(consumer.name)", refresh: context.input["filter"].isEmpty ? 2 : Page.slowRefresh,
       [
         .heading(
           "\(HTML.link("Consumer", .consumers)) \(consumer.name)",
           about: .excerpt(consumer.description, bytes: 4_000),
-          actions: actions + consumer.editButtons(visit)),
-        lagWarning(consumer, visit), standstill(consumer, visit),
+          actions: actions + consumer.editButtons(context)),
+        lagWarning(consumer, context), standstill(consumer, context),
         .callout(.warning, losses(consumer)),
-        #"<div class="figures">\#(statistics)</div>"#, try await deadLetters(consumer, visit),
+        #"<div class="figures">\#(statistics)</div>"#, try await deadLetters(consumer, context),
         .section("Details", details(consumer)),
       ])
   }
 
   /// Returns the consumers with dead letters or lost events. Those with dead letters come first.
-  static func withAlerts(_ visit: RequestContext) async throws -> [Consumer] {
-    let list: ListConsumersResponse? = try await visit.readIfServed(
+  static func withAlerts(_ context: RequestContext) async throws -> [Consumer] {
+    let list: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: alerts))
     let all = list?.consumers ?? []
     return all.filter { $0.deadLetters > 0 } + all.filter { $0.deadLetters == 0 }
   }
 
   /// Returns the overview's section about these consumers.
-  static func attention(_ withAlerts: [Consumer], _ visit: RequestContext) -> HTML {
+  static func attention(_ withAlerts: [Consumer], _ context: RequestContext) -> HTML {
     var table = Table(
       "troubled", ["Consumer", .init("Problem", .wide), .init("Lag", .number), .actions])
     for one in withAlerts.prefix(maxOnOverview) {
@@ -105,7 +105,7 @@ enum ConsumerPages {
           .link(one.name, one.link),
           .line(
             hasDead ? Badge.html(one.deadLetters.of("dead letter"), .warning) : nil, losses(one)),
-          lag(one), hasDead ? remedies(one, "", visit) : "",
+          lag(one), hasDead ? remedies(one, "", context) : "",
         ])
     }
     return .section(
@@ -114,11 +114,11 @@ enum ConsumerPages {
       table.isEmpty ? "" : table.html)
   }
 
-  private static func deadLetters(_ consumer: Consumer, _ visit: RequestContext) async throws
+  private static func deadLetters(_ consumer: Consumer, _ context: RequestContext) async throws
     -> HTML
   {
     guard consumer.deadLetters > 0 else { return "" }
-    var listing = Listing(visit, searching: "reason")
+    var listing = Listing(context, searching: "reason")
     let list: ListDeadLettersResponse
     do {
       list = try await listing.read(
@@ -126,7 +126,7 @@ enum ConsumerPages {
         ListDeadLettersRequest(
           pageSize: 20, pageToken: listing.pageToken, filter: listing.filter,
           consumer: consumer.name),
-        visit)
+        context)
     } catch let problem as HTTPProblem where problem.failure.code == .permissionDenied {
       // A role may cover the consumer's name but not its events.
       return .section("Dead letters", .failure(problem.failure))
@@ -138,7 +138,7 @@ enum ConsumerPages {
         "Since",
         .actions,
       ])
-    let passwords = try await visit.eventPasswords()
+    let passwords = try await context.eventPasswords()
     for letter in list.deadLetters {
       let event = letter.event.orEmpty
       table.add(
@@ -148,12 +148,12 @@ enum ConsumerPages {
           .line(
             .excerpt(DisplayName.reason(letter.reason), bytes: 400), passwords.excerpt(of: event)),
           .text(letter.deliveries.grouped), .time(letter.time),
-          remedies(consumer, "offset = \(event.offset)", visit),
+          remedies(consumer, "offset = \(event.offset)", context),
         ])
     }
     return .section(
       "Dead letters",
-      aside: table.isEmpty ? "" : remedies(consumer, listing.filter, extent: " all", visit),
+      aside: table.isEmpty ? "" : remedies(consumer, listing.filter, extent: " all", context),
       HTML([
         listing.box(example: #"Search by reason, or filter: payload.rack = "b4""#),
         table.html(ifEmpty: listing.nothing("dead letter", otherwise: "No dead letters.")),
@@ -162,12 +162,12 @@ enum ConsumerPages {
   }
 
   private static func remedies(
-    _ consumer: Consumer, _ filter: String, extent: String = "", _ visit: RequestContext
+    _ consumer: Consumer, _ filter: String, extent: String = "", _ context: RequestContext
   )
     -> HTML
   {
     let buttons = [("Redeliver", "requeue"), ("Discard", "discard")].map { label, path in
-      visit.over(name: consumer.name).button(
+      context.over(name: consumer.name).button(
         "\(label)\(extent)…", (consumer.link / path).with("filter", filter))
     }
     return HTML(buttons, separator: " ")
@@ -207,26 +207,27 @@ enum ConsumerPages {
     ])
   }
 
-  private static func standstill(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
+  private static func standstill(_ consumer: Consumer, _ context: RequestContext) -> HTML {
     if let pause = consumer.pause {
       let about = HTML.line(pause.untilTime.map { "until \(HTML.time($0))" }, .author(of: pause))
-      return .callout(.paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, visit))
+      return .callout(
+        .paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, context))
     }
     guard !consumer.waiting.isEmpty else { return "" }
     return .callout(
       .waiting, "\(Badge.html(consumer.waiting, .waiting)) \(reasons[consumer.waiting] ?? "")")
   }
 
-  private static func lagWarning(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
+  private static func lagWarning(_ consumer: Consumer, _ context: RequestContext) -> HTML {
     guard consumer.lagging else { return "" }
-    let age = HTML.duration(consumer.oldestPendingTime.map { visit.now - $0 })
+    let age = HTML.duration(consumer.oldestPendingTime.map { context.now - $0 })
     return .callout(
       .warning, "\(badge(consumer)) The oldest pending event has been waiting for \(age).",
-      actions: skipButton(consumer.name, visit))
+      actions: skipButton(consumer.name, context))
   }
 
-  static func skipButton(_ name: String, _ visit: RequestContext) -> HTML {
-    visit.over(name: name).button("Skip to latest…", .consumer(name) / "skip")
+  static func skipButton(_ name: String, _ context: RequestContext) -> HTML {
+    context.over(name: name).button("Skip to latest…", .consumer(name) / "skip")
   }
 
   /// Earlier releases did not record the time, so a missing time does not always mean "never".
@@ -255,9 +256,9 @@ enum ConsumerPages {
     "\(consumer.lag.grouped)\(if: consumer.counting, "+")"
   }
 
-  private static func pauseButton(_ consumer: Consumer, _ visit: RequestContext) -> HTML {
+  private static func pauseButton(_ consumer: Consumer, _ context: RequestContext) -> HTML {
     consumer.pause == nil
-      ? visit.over(name: consumer.name).button("Pause…", consumer.link / "pause")
-      : visit.over(name: consumer.name).formButton("Resume…", consumer.link / "resume")
+      ? context.over(name: consumer.name).button("Pause…", consumer.link / "pause")
+      : context.over(name: consumer.name).formButton("Resume…", consumer.link / "resume")
   }
 }

@@ -40,10 +40,10 @@ struct EventGraph {
   }
 
   /// - Parameter event: limits the graph to the arrows from this event to the jobs that it starts.
-  init(from event: String? = nil, _ visit: RequestContext) async throws {
-    let modules: ListModulesResponse = try await visit.read(
+  init(from event: String? = nil, _ context: RequestContext) async throws {
+    let modules: ListModulesResponse = try await context.read(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
-    let consumers: ListConsumersResponse? = try await visit.readIfServed(
+    let consumers: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: EventGraph.maxRecords))
     if !modules.nextPageToken.isEmpty || consumers?.nextPageToken.isEmpty == false {
       omissions.insert(
@@ -58,19 +58,19 @@ struct EventGraph {
     if let event {
       edges = declared.filter { $0.from.isEvent && EventPattern.matches($0.from.name, event) }
       return
-    } else if visit.module.isEmpty {
+    } else if context.module.isEmpty {
       for edge in declared { add(edge) }
     } else {
-      try await summarize(EventGraph.nodes(of: consumed), visit)
+      try await summarize(EventGraph.nodes(of: consumed), context)
       let own =
-        modules.modules.filter { $0.name == visit.module }.flatMap(EventGraph.edges)
-        + consumed.filter { jobs[$0.to.name]?.module == visit.module }
+        modules.modules.filter { $0.name == context.module }.flatMap(EventGraph.edges)
+        + consumed.filter { jobs[$0.to.name]?.module == context.module }
       for edge in own { add(edge) }
       addNeighbors(from: declared)
     }
-    try await summarize(nodes, visit)
-    try await addPublishers(visit)
-    try await summarize(nodes, visit)
+    try await summarize(nodes, context)
+    try await addPublishers(context)
+    try await summarize(nodes, context)
     let all = nodes
     for pattern in all where pattern.kind == .pattern {
       for event in all where event.kind == .event && EventPattern.matches(pattern.name, event.name)
@@ -134,13 +134,13 @@ struct EventGraph {
     }
   }
 
-  private mutating func summarize(_ nodes: [Node], _ visit: RequestContext) async throws {
+  private mutating func summarize(_ nodes: [Node], _ context: RequestContext) async throws {
     let terms = nodes.filter { $0.kind == .job && jobs[$0.name] == nil }
       .map { FilterText.term("name", $0.name) }
     // This many names of the maximum length fit in one filter.
     let batch = 28
     for start in stride(from: 0, to: terms.count, by: batch) {
-      let list: SummarizeJobsResponse? = try await visit.readIfServed(
+      let list: SummarizeJobsResponse? = try await context.readIfServed(
         Methods.JobService.summarizeJobs,
         SummarizeJobsRequest(
           pageSize: UInt32(batch), filter: terms[start...].prefix(batch).joined(separator: " OR ")))
@@ -153,7 +153,7 @@ struct EventGraph {
 
   /// Finds the job that publishes each event. A manifest names only the module, so the job is taken
   /// from the traces of the listeners' latest runs, and then replaces the module in the graph.
-  private mutating func addPublishers(_ visit: RequestContext) async throws {
+  private mutating func addPublishers(_ context: RequestContext) async throws {
     let all = nodes
     var (seen, traces) = (Set<String>(), 0)
     for job in all.compactMap({ $0.kind == .job ? jobs[$0.name] : nil }) {
@@ -166,7 +166,7 @@ struct EventGraph {
         return
       }
       traces += 1
-      let trace: TraceEventResponse? = try await visit.readIfServed(
+      let trace: TraceEventResponse? = try await context.readIfServed(
         Methods.EventService.traceEvent, TraceEventRequest(id: run))
       var names: [String: String] = [:]
       for step in trace?.nodes ?? [] {

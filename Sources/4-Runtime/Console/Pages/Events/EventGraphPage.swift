@@ -6,14 +6,14 @@ struct EventGraphPage {
   private typealias Node = EventGraph.Node
 
   private let graph: EventGraph
-  private let visit: RequestContext
+  private let context: RequestContext
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let page = EventGraphPage(graph: try await EventGraph(visit), visit: visit)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let page = EventGraphPage(graph: try await EventGraph(context), context: context)
     let parts = GraphLayout.parts(of: page.graph.shownEdges)
     let nothing: HTML = """
       <p class="empty">No event triggers a \
-      job\(if: !visit.module.isEmpty, " in \(visit.module)"). The listeners of \
+      job\(if: !context.module.isEmpty, " in \(context.module)"). The listeners of \
       \(HTML.link("modules", .modules)) and \(HTML.link("consumers", .consumers)) that run a \
       job appear here.</p>
       """

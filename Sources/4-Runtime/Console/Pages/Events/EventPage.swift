@@ -4,14 +4,14 @@ import Units
 
 /// `/events/ID`: one event, with its causes and effects.
 enum EventPage {
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let event = try await find(visit)
-    let payload = try await visit.eventPasswords().payload(of: event)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let event = try await find(context)
+    let payload = try await context.eventPasswords().payload(of: event)
     let all = Link.events.with("system", event.system ? "true" : "")
     let isWaiting = event.offset == 0
     let delay = HTML.callout(
       .waiting, "\(Badge.html(state: "DELAYED")) until \(HTML.time(event.notBeforeTime))",
-      actions: visit.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"))
+      actions: context.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"))
     return Page(
       event.name, refresh: 2,
       [
@@ -20,7 +20,7 @@ enum EventPage {
           about: .line(.exactTime(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
         isWaiting
           ? delay
-          : .section("Causes and effects", try await Trace.html(of: event.id, visit)),
+          : .section("Causes and effects", try await Trace.html(of: event.id, context)),
         .section("Payload", payload.html(download: .event(event.id) / "payload")),
         .section(
           "Details",
@@ -34,18 +34,19 @@ enum EventPage {
       ])
   }
 
-  static func payload(_ visit: RequestContext) async throws -> Response {
+  static func payload(_ context: RequestContext) async throws -> Response {
     .download(
-      "\(visit.name).payload", try await visit.eventPasswords().payload(of: find(visit)).bytes)
+      "\(context.name).payload", try await context.eventPasswords().payload(of: find(context)).bytes
+    )
   }
 
-  static func publish(_ visit: RequestContext) async throws -> Form {
+  static func publish(_ context: RequestContext) async throws -> Form {
     let fields = [
       Field("name", "Name", hint: "For example, vm.created.").required, Field("key", "Key"),
       Field("payload", "Payload", .lines(6), hint: "Optional JSON."),
       Field("not_before_time", "Delay until", .moment, hint: "Leave empty to publish immediately."),
     ]
-    var form = Form("Publish event", fields, visit, back: .events)
+    var form = Form("Publish event", fields, context, back: .events)
     form.about = "Each listener for this event starts an execution."
     form.command = CLICommand("event publish", form["name"]).option("key", form["key"])
       .option("payload", form.values.text("payload")).option(
@@ -55,12 +56,12 @@ enum EventPage {
         name: values.text("name"), payload: values.bytes("payload"), key: values.text("key"),
         notBeforeTime: try values.moment("not_before_time"))
       let request = PublishEventsRequest(events: [draft], validateOnly: dryRun)
-      return try await visit.write(Methods.EventService.publishEvents, request)
+      return try await context.write(Methods.EventService.publishEvents, request)
     }
-    try await form.tryOut(visit) { values in
+    try await form.tryOut(context) { values in
       guard !values.text("name").isEmpty else { return "" }
       _ = try await send(values, dryRun: true)
-      let graph = try await EventGraph(from: values.text("name"), visit)
+      let graph = try await EventGraph(from: values.text("name"), context)
       let jobs = graph.edges.map { edge -> HTML in
         """
         <li>\(HTML.job(edge.to.name))\(if: !edge.condition.isEmpty, " if ")\
@@ -81,20 +82,20 @@ enum EventPage {
     }
   }
 
-  static func cancel(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Cancel delayed event", [], visit, back: .event(visit.name))
+  static func cancel(_ context: RequestContext) async throws -> Form {
+    var form = Form("Cancel delayed event", [], context, back: .event(context.name))
     form.about =
-      "Event \(HTML.id(visit.name, .event(visit.name))) is deleted and will not be published."
+      "Event \(HTML.id(context.name, .event(context.name))) is deleted and will not be published."
     form.destroys = true
-    form.command = CLICommand("event cancel", visit.name)
+    form.command = CLICommand("event cancel", context.name)
     return form.submits("Cancel event") { _ in
-      try await visit.perform(
-        Methods.EventService.cancelEvent, CancelEventRequest(event: visit.name))
+      try await context.perform(
+        Methods.EventService.cancelEvent, CancelEventRequest(event: context.name))
       return .done("Event cancelled.", at: .delayedEvents)
     }
   }
 
-  private static func find(_ visit: RequestContext) async throws -> Event {
-    try await visit.read(Methods.EventService.getEvent, GetEventRequest(event: visit.name))
+  private static func find(_ context: RequestContext) async throws -> Event {
+    try await context.read(Methods.EventService.getEvent, GetEventRequest(event: context.name))
   }
 }

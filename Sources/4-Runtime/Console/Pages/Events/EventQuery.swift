@@ -18,9 +18,9 @@ struct EventQuery {
   let typed: String
   let time: TimeWindow
 
-  init(_ visit: RequestContext) {
-    input = visit.input
-    time = TimeWindow(input, now: visit.now)
+  init(_ context: RequestContext) {
+    input = context.input
+    time = TimeWindow(input, now: context.now)
     let (bar, search) = (SearchBar(input), TypedSearch(input["filter"], fields: EventQuery.fields))
     typed =
       search.isFilter
@@ -57,22 +57,22 @@ struct EventQuery {
   /// Returns filter terms for the offsets around the chosen times, because the node can seek by
   /// offset but not by time. Later pages take them from the URL, because a page token is valid only
   /// with the same filter.
-  func offsets(_ visit: RequestContext) async throws -> String {
+  func offsets(_ context: RequestContext) async throws -> String {
     guard input["page"].isEmpty else { return input["page.offsets"] }
     guard !isDelayed, time.problem == nil else { return "" }
     var terms: [String] = []
-    if let start = time.start { terms.append("offset >= \(try await seek(start, visit).before)") }
-    if let end = time.end, end < visit.now {
-      terms.append("offset <= \(try await seek(end, visit).after)")
+    if let start = time.start { terms.append("offset >= \(try await seek(start, context).before)") }
+    if let end = time.end, end < context.now {
+      terms.append("offset <= \(try await seek(end, context).after)")
     }
     return FilterText.all(terms)
   }
 
-  private func seek(_ time: Instant, _ visit: RequestContext) async throws -> (
+  private func seek(_ time: Instant, _ context: RequestContext) async throws -> (
     before: UInt64, after: UInt64
   ) {
     func first(from offset: UInt64) async throws -> ListEventsResponse {
-      try await visit.read(
+      try await context.read(
         Methods.EventService.listEvents,
         ListEventsRequest(
           pageSize: 1, filter: "offset >= \(offset)", orderBy: "create_time asc", omitPayloads: true
@@ -96,7 +96,8 @@ struct EventQuery {
 
   /// Reads one page of events. Most events are system events, so a single call may find few others;
   /// the search then continues for a short time.
-  func read(_ listing: inout Listing, _ visit: RequestContext) async throws -> ListEventsResponse {
+  func read(_ listing: inout Listing, _ context: RequestContext) async throws -> ListEventsResponse
+  {
     var list = ListEventsResponse(nextPageToken: listing.pageToken)
     let deadline = Instant.now + .milliseconds(150)
     for _ in 0..<EventQuery.maxRounds {
@@ -107,7 +108,7 @@ struct EventQuery {
           pageSize: Listing.pageSize - UInt32(earlier.events.count),
           pageToken: earlier.nextPageToken, filter: listing.filter,
           orderBy: isOldestFirst ? "create_time asc" : "", name: name, source: module,
-          delayed: isDelayed), visit)
+          delayed: isDelayed), context)
       list.events = earlier.events + list.events
       if let note = earlier.note {
         list.note?.scanned += note.scanned

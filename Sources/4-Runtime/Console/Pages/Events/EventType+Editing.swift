@@ -44,24 +44,24 @@ extension EventType: EditableResource {
     return general + retention.under("Retention")
   }
 
-  static func find(_ visit: RequestContext) async throws -> EventType {
-    try await visit.read(
-      Methods.EventService.getEventType, GetEventTypeRequest(eventType: visit.name))
+  static func find(_ context: RequestContext) async throws -> EventType {
+    try await context.read(
+      Methods.EventService.getEventType, GetEventTypeRequest(eventType: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(
       Methods.EventService.createEventType, CreateEventTypeRequest(eventType: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.EventService.updateEventType,
       UpdateEventTypeRequest(eventType: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.EventService.deleteEventType,
       DeleteEventTypeRequest(eventType: name, expectedVersion: version))
   }

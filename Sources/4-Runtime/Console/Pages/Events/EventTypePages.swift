@@ -3,12 +3,12 @@ import Units
 
 /// `/event-types`: the event types, with their publishers and listeners.
 enum EventTypePages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListEventTypesResponse = try await listing.read(
       Methods.EventService.listEventTypes,
       ListEventTypesRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter),
-      visit)
+      context)
     var table = Table(
       "types",
       [
@@ -28,12 +28,13 @@ enum EventTypePages {
     }
     return EventType.listPage(
       "Event types", tabs: EventsPage.tabs(.eventTypes), listing, table, next: list.nextPageToken,
-      example: "system = false", ifEmpty: "There are no event types that your role can view.", visit
+      example: "system = false", ifEmpty: "There are no event types that your role can view.",
+      context
     )
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let type = try await EventType.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let type = try await EventType.find(context)
     func links(_ names: [String], _ target: (String) -> Link) -> HTML {
       guard !names.isEmpty else { return .muted("none") }
       let shown = HTML(names.prefix(200).map { .link($0, target($0)) }, separator: ", ")
@@ -52,7 +53,7 @@ enum EventTypePages {
         ?? .muted("inherited from a broader type or the cluster settings"),
       type.consumersWin ? "extended until all consumers have processed them" : nil)
     let details = HTML.facts([
-      ("Owner", owner(type)), ("Declared by", visit.link(module: type.module)),
+      ("Owner", owner(type)), ("Declared by", context.link(module: type.module)),
       ("Stored", type.isBuiltIn ? .link("view events", events(type)) : stored),
       ("Retention", retention),
       (
@@ -60,11 +61,11 @@ enum EventTypePages {
       ),
       ("Labels", .labels(type.labels)), ("Updated", .time(type.updateTime)),
     ])
-    let publish = visit.over(name: type.name).button(
+    let publish = context.over(name: type.name).button(
       "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
     let actions =
-      (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)
-    let declare = visit.overCluster.button(
+      (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(context)
+    let declare = context.overCluster.button(
       "Set retention…", (.eventTypes / "-" / "new").with("name", type.name))
     return Page(
       "Event type \(type.name)", refresh: 2,

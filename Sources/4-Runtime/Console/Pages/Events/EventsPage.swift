@@ -20,20 +20,20 @@ enum EventsPage {
       ])
   }
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let query = EventQuery(visit)
-    let offsets = try await query.offsets(visit)
-    let later = query.time.pinning(visit.here).with("page.offsets", offsets)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let query = EventQuery(context)
+    let offsets = try await query.offsets(context)
+    let later = query.time.pinning(context.here).with("page.offsets", offsets)
     var listing = Listing(
-      visit, at: later, typed: query.typed,
+      context, at: later, typed: query.typed,
       within: (query.terms + [offsets]).filter { !$0.isEmpty },
       problem: query.time.problem)
-    let list = try await query.read(&listing, visit)
-    let passwords = try await visit.eventPasswords()
+    let list = try await query.read(&listing, context)
+    let passwords = try await context.eventPasswords()
     let top = [
-      heading(query, list.events, visit),
+      heading(query, list.events, context),
       tabs(query.isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
-      try await controls(query, listing, visit),
+      try await controls(query, listing, context),
       SearchBar.unfinished(
         list.note, noun: "event", found: list.events.count,
         further: later.with("page", list.nextPageToken)),
@@ -42,21 +42,21 @@ enum EventsPage {
     if query.isDelayed {
       return Page(
         "Delayed events", refresh: listing.typed.isEmpty ? 2 : Page.slowRefresh,
-        top + [delayed(list.events, passwords, visit), pager])
+        top + [delayed(list.events, passwords, context), pager])
     }
     let isNewest =
       listing.pageToken.isEmpty && !listing.isRefused && !query.isOldestFirst
-      && query.time.end == nil && query.time.start ?? .epoch <= visit.now
+      && query.time.end == nil && query.time.start ?? .epoch <= context.now
     // A subscription cannot filter by module, so such a list is refreshed by polling.
     let isLive = isNewest && query.module.isEmpty
     var table = table(isLive ? .streamed : .shown)
-    table.order = (query.isOldestFirst ? "time" : "time desc", visit.here.firstPage)
-    let started = try await StartedJobs(by: list.events, maxChains: Int(Listing.pageSize), visit)
+    table.order = (query.isOldestFirst ? "time" : "time desc", context.here.firstPage)
+    let started = try await StartedJobs(by: list.events, maxChains: Int(Listing.pageSize), context)
     for event in list.events { table.add(event.id, cells(event, passwords, started)) }
-    let follow = Link(segments: ["events", "-", "follow"], query: visit.here.query)
+    let follow = Link(segments: ["events", "-", "follow"], query: context.here.query)
     let stream: HTML =
       isLive ? #" data-follow="\#(follow)" data-position="\#(list.lastOffset)""# : ""
-    let own = HTML.link("Include system events", visit.here.firstPage.with("system", "true"))
+    let own = HTML.link("Include system events", context.here.firstPage.with("system", "true"))
     let nothing: HTML =
       listing.isRefused
       ? listing.nothing("event", otherwise: "")
@@ -68,12 +68,12 @@ enum EventsPage {
       ])
   }
 
-  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: RequestContext)
+  private static func heading(_ query: EventQuery, _ shown: [Event], _ context: RequestContext)
     -> HTML
   {
     let replay = ReplayForm.link(for: query.selection)
       .with(
-        "filter.include_system", shown.contains(where: \.system) ? "true" : visit.input["system"]
+        "filter.include_system", shown.contains(where: \.system) ? "true" : context.input["system"]
       )
       .with("range.start_time", FormValues.text(of: query.time.start))
       .with("range.end_time", FormValues.text(of: query.time.end))
@@ -81,8 +81,8 @@ enum EventsPage {
       "Events",
       actions: [
         #"<span id="stream-state" data-keep></span>"#,
-        visit.over(name: nil).button("Publish…", .events / "-" / "publish", for: .publisher),
-        query.module.isEmpty ? visit.button("Replay…", replay) : "",
+        context.over(name: nil).button("Publish…", .events / "-" / "publish", for: .publisher),
+        query.module.isEmpty ? context.button("Replay…", replay) : "",
       ])
   }
 
@@ -96,7 +96,7 @@ enum EventsPage {
   }
 
   private static func delayed(
-    _ events: [Event], _ passwords: EventPasswords, _ visit: RequestContext
+    _ events: [Event], _ passwords: EventPasswords, _ context: RequestContext
   )
     -> HTML
   {
@@ -114,17 +114,17 @@ enum EventsPage {
           .time(event.notBeforeTime), .link(event.name, .event(event.id)),
           .excerpt(event.source, bytes: 40), .excerpt(event.key, bytes: 40),
           passwords.excerpt(of: event),
-          visit.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"),
+          context.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"),
         ])
     }
     return table.html(ifEmpty: "No matching delayed events.")
   }
 
-  static func follow(_ visit: RequestContext) async throws -> Response {
-    let passwords = try await visit.eventPasswords()
-    let after = UInt64(visit.input["position"])
-    let cursor = EventCursor(SubscribeRequest(filter: EventQuery(visit).selection), after: after)
-    return try LiveStream(gathering: .milliseconds(250)).response(cursor, visit) { items in
+  static func follow(_ context: RequestContext) async throws -> Response {
+    let passwords = try await context.eventPasswords()
+    let after = UInt64(context.input["position"])
+    let cursor = EventCursor(SubscribeRequest(filter: EventQuery(context).selection), after: after)
+    return try LiveStream(gathering: .milliseconds(250)).response(cursor, context) { items in
       guard let position = items.last?.position else { return [] }
       var rows = HTML()
       let newest = try items.suffix(maxAtOnce).reversed().map {
@@ -132,7 +132,7 @@ enum EventsPage {
       }
       var events: [Event] = []
       for case .event(let event)? in newest { events.append(event) }
-      let started = try await StartedJobs(by: events, maxChains: maxLiveChains, visit)
+      let started = try await StartedJobs(by: events, maxChains: maxLiveChains, context)
       let table = table(.streamed)
       for event in events { rows += table.row(event.id, cells(event, passwords, started)) }
       if items.count > maxAtOnce {
@@ -155,12 +155,12 @@ enum EventsPage {
     ]
   }
 
-  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: RequestContext)
+  private static func controls(_ query: EventQuery, _ listing: Listing, _ context: RequestContext)
     async throws
     -> HTML
   {
-    let bar = SearchBar(visit.input)
-    let modules: ListModulesResponse? = try await visit.readIfServed(
+    let bar = SearchBar(context.input)
+    let modules: ListModulesResponse? = try await context.readIfServed(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: 100))
     let names = (modules?.modules ?? []).map(\.name).sorted()
     let module =
@@ -169,7 +169,7 @@ enum EventsPage {
       : bar.choice("module", "Module", [("", "Any module")] + names.map { ($0, $0) })
     let system: HTML = """
       <label><input type="checkbox" name="system" \
-      value="true"\(if: visit.input["system"] == "true", " checked")> Include system \
+      value="true"\(if: context.input["system"] == "true", " checked")> Include system \
       events</label>
       """
     return bar.html(

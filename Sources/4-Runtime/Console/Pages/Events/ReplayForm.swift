@@ -33,17 +33,17 @@ enum ReplayForm {
       + offsets.map { $0.under("Select by offset instead of time") }
   }
 
-  static func make(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Replay events", fields(now: visit.now), visit, back: .events)
+  static func make(_ context: RequestContext) async throws -> Form {
+    var form = Form("Replay events", fields(now: context.now), context, back: .events)
     form.about = """
       Delivers stored events again to one consumer or job, marked as replayed. The target \
       receives only events that it subscribes to. Use Events and Filter to narrow them further.
       """
     form.command = command(form.values)
-    form = try await BulkForms.counted(form, "Replay", of: "event", visit) { values, isDryRun in
+    form = try await BulkForms.counted(form, "Replay", of: "event", context) { values, isDryRun in
       var request = try request(values)
       request.validateOnly = isDryRun
-      return try await visit.write(Methods.EventService.replayEvents, request)
+      return try await context.write(Methods.EventService.replayEvents, request)
     }
     if (form["consumer"] + form["job"]).isEmpty {
       form.preview = .muted("Enter a consumer or a job to see how many events it would receive.")

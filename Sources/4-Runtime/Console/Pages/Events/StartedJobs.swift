@@ -7,10 +7,10 @@ struct StartedJobs {
   /// The roots of the chains that were read completely.
   private var known: Set<String> = []
 
-  init(by events: [Event], maxChains: Int, _ visit: RequestContext) async throws {
+  init(by events: [Event], maxChains: Int, _ context: RequestContext) async throws {
     var asked: Set<String> = []
     for event in events where asked.count < maxChains && asked.insert(event.root).inserted {
-      let trace: TraceEventResponse? = try await visit.readIfServed(
+      let trace: TraceEventResponse? = try await context.readIfServed(
         Methods.EventService.traceEvent, TraceEventRequest(id: event.id))
       if trace?.more ?? 0 == 0 { known.insert(event.root) }
       for node in trace?.nodes ?? [] {

@@ -4,8 +4,8 @@ import Units
 /// The tree of causes and effects around an event or an execution.
 enum Trace {
   /// Returns nothing if the record has no causes or effects.
-  static func html(of id: String, _ visit: RequestContext) async throws -> HTML {
-    let trace: TraceEventResponse? = try await visit.readIfServed(
+  static func html(of id: String, _ context: RequestContext) async throws -> HTML {
+    let trace: TraceEventResponse? = try await context.readIfServed(
       Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
     // Events about an execution's start or end are omitted, because the execution's own entry shows
     // its state.
@@ -20,7 +20,7 @@ enum Trace {
     // A trace does not describe its root if the root is a delayed event or the node runs an older
     // release.
     if nodes[0].kind == nil,
-      let root: Event = try await visit.readIfServed(
+      let root: Event = try await context.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: nodes[0].id))
     {
       nodes[0].kind = .event(TraceEventResponse.TracedEvent(name: root.name, key: root.key))

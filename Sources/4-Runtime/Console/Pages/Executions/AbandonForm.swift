@@ -4,12 +4,12 @@ import Units
 /// The form that ends an attempt whose worker is gone, or whose launcher cannot stop it.
 enum AbandonForm {
   /// Returns nothing unless the attempt is stranded.
-  static func button(_ execution: Execution, _ visit: RequestContext) -> HTML {
+  static func button(_ execution: Execution, _ context: RequestContext) -> HTML {
     guard execution.isStranded else { return "" }
-    return visit.over(execution).button("Abandon…", Link.execution(execution.id) / "abandon")
+    return context.over(execution).button("Abandon…", Link.execution(execution.id) / "abandon")
   }
 
-  static func callout(_ execution: Execution, _ visit: RequestContext) -> HTML {
+  static func callout(_ execution: Execution, _ context: RequestContext) -> HTML {
     if !execution.reportError.isEmpty {
       let error = HTML.code(execution.reportError)
       return .callout(
@@ -22,7 +22,7 @@ enum AbandonForm {
         The launcher cannot stop this attempt: \(HTML.code(execution.stopError)). The worker keeps \
         trying, and no other attempt starts meanwhile. If you know that the command has ended, \
         abandon the attempt.
-        """, actions: button(execution, visit))
+        """, actions: button(execution, context))
     }
     guard let since = execution.workerLostTime else { return "" }
     return .callout(
@@ -31,11 +31,11 @@ enum AbandonForm {
       Worker \(execution.runner) has not responded since \(HTML.time(since)). The execution \
       counts as running until the worker reconnects or its lease expires, even if you cancel \
       it. If the host is down, abandon the attempt.
-      """, actions: button(execution, visit))
+      """, actions: button(execution, context))
   }
 
-  static func make(_ visit: RequestContext) async throws -> Form {
-    let execution = try await visit.execution()
+  static func make(_ context: RequestContext) async throws -> Form {
+    let execution = try await context.execution()
     var fields = [
       Field("reason", "Reason", hint: "Stored with the attempt and in the audit log."),
       Field("cancel", "Also cancel the execution, so that it does not run again", .checkbox),
@@ -47,7 +47,7 @@ enum AbandonForm {
         Field("force", "Abandon the attempt even though its worker is connected", .checkbox))
     }
     var form = Form(
-      "Abandon attempt of \(execution.job)", fields, visit, back: .execution(execution.id))
+      "Abandon attempt of \(execution.job)", fields, context, back: .execution(execution.id))
     form.about =
       execution.state != .running
       ? """
@@ -65,7 +65,7 @@ enum AbandonForm {
       CLICommand("execution abandon", execution.id).option("reason", form["reason"])
       .flag("cancel", if: form.values.flag("cancel")).flag("force", if: form.values.flag("force"))
     return form.submits("Abandon attempt", done: "Attempt abandoned.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ExecutionService.abandonExecution,
         AbandonExecutionRequest(
           execution: execution.id, reason: values.text("reason"),

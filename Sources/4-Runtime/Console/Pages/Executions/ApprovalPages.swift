@@ -8,15 +8,16 @@ enum ApprovalPages {
   private static let fingerprintName = "_fingerprint"
 
   /// Returns nil if the leader runs an earlier release, which does not support the filter.
-  static func waiting(_ visit: RequestContext) async throws -> ListExecutionsResponse? {
+  static func waiting(_ context: RequestContext) async throws -> ListExecutionsResponse? {
     do {
-      return try await visit.executions(filter, visit.moduleTerm, maximum: 10, oldestFirst: true)
+      return try await context.executions(
+        filter, context.moduleTerm, maximum: 10, oldestFirst: true)
     } catch let problem as HTTPProblem where problem.failure.code == .invalidArgument {
       return nil
     }
   }
 
-  static func section(_ list: ListExecutionsResponse?, _ visit: RequestContext) -> HTML {
+  static func section(_ list: ListExecutionsResponse?, _ context: RequestContext) -> HTML {
     guard let list, !list.executions.isEmpty else { return "" }
     var table = Table(
       "approvals",
@@ -27,7 +28,7 @@ enum ApprovalPages {
         [
           .job(execution.job), .execution(execution.id), execution.source,
           .time(execution.dueTime),
-          .time(execution.approval?.expireTime), buttons(execution, visit),
+          .time(execution.approval?.expireTime), buttons(execution, context),
         ])
     }
     return .section(
@@ -36,21 +37,21 @@ enum ApprovalPages {
       table.html)
   }
 
-  static func buttons(_ execution: Execution, _ visit: RequestContext) -> HTML {
+  static func buttons(_ execution: Execution, _ context: RequestContext) -> HTML {
     guard let approval = execution.approval else { return "" }
-    let (link, own) = (Link.execution(execution.id), visit.over(execution))
-    let isOwn = approval.notSelf && approval.requesters.contains(visit.identity.principal)
+    let (link, own) = (Link.execution(execution.id), context.over(execution))
+    let isOwn = approval.notSelf && approval.requesters.contains(context.identity.principal)
     let role: Access.Role = approval.role == .admin ? .admin : .approver
     let approve = own.button("Approve…", link / "approve", for: role, isMain: true)
     return "\(if: !isOwn, approve) \(own.button("Reject…", link / "refuse", for: role))"
   }
 
-  static func approve(_ visit: RequestContext) async throws -> Form {
-    var (form, execution, plan) = try await form("Approve", visit)
-    if let parts = try await waitingParts(of: execution, visit) { return parts }
+  static func approve(_ context: RequestContext) async throws -> Form {
+    var (form, execution, plan) = try await form("Approve", context)
+    if let parts = try await waitingParts(of: execution, context) { return parts }
     let (id, revision) = (execution.id, execution.approval?.revision ?? 0)
     // The form posts the revision of the payload and the fingerprint of the plan that it showed.
-    let (current, posted) = (plan?.fingerprint ?? "", visit.input[fingerprintName])
+    let (current, posted) = (plan?.fingerprint ?? "", context.input[fingerprintName])
     form.version = revision
     form.about += Form.hidden([Parameters.Pair(name: fingerprintName, value: current)])
     // An empty fingerprint would skip the check, so a form that showed no plan sends one that fails it.
@@ -58,21 +59,21 @@ enum ApprovalPages {
     form.command = CLICommand("execution approve", id).option("note", form["note"])
       .option("revision", revision == 0 ? "" : String(revision)).option("fingerprint", current)
     return form.submits("Approve", done: "Approved.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ExecutionService.approveExecution,
         ApproveExecutionRequest(
           execution: id, note: values.text("note"), revision: values.version, fingerprint: seen))
     }
   }
 
-  static func refuse(_ visit: RequestContext) async throws -> Form {
-    var (form, execution, _) = try await form("Reject", visit)
-    if let parts = try await waitingParts(of: execution, visit) { return parts }
+  static func refuse(_ context: RequestContext) async throws -> Form {
+    var (form, execution, _) = try await form("Reject", context)
+    if let parts = try await waitingParts(of: execution, context) { return parts }
     let id = execution.id
     form.destroys = true
     form.command = CLICommand("execution reject", id).option("note", form["note"])
     return form.submits("Reject", done: "Rejected.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ExecutionService.refuseExecution,
         RefuseExecutionRequest(execution: id, note: values.text("note")))
     }
@@ -80,31 +81,31 @@ enum ApprovalPages {
 
   /// Returns a page that leads to the steps and children that wait for approval, if the execution
   /// itself does not.
-  private static func waitingParts(of execution: Execution, _ visit: RequestContext) async throws
+  private static func waitingParts(of execution: Execution, _ context: RequestContext) async throws
     -> Form?
   {
-    guard visit.purpose == .view, execution.state == .blocked, !execution.awaitsApproval else {
+    guard context.purpose == .view, execution.state == .blocked, !execution.awaitsApproval else {
       return nil
     }
-    let flow: GetFlowResponse = try await visit.read(
+    let flow: GetFlowResponse = try await context.read(
       Methods.ExecutionService.getFlow, GetFlowRequest(execution: execution.id))
     let waiting = flow.nodes.compactMap(\.execution).filter(\.awaitsApproval).prefix(50)
     guard !waiting.isEmpty else { return nil }
-    var form = Form("Approvals in \(execution.job)", [], visit, back: .execution(execution.id))
+    var form = Form("Approvals in \(execution.job)", [], context, back: .execution(execution.id))
     form.about = "The run itself is not waiting for approval, but these parts of it are."
-    form.preview = section(ListExecutionsResponse(executions: Array(waiting)), visit)
+    form.preview = section(ListExecutionsResponse(executions: Array(waiting)), context)
     return form
   }
 
-  private static func form(_ verb: String, _ visit: RequestContext) async throws -> (
+  private static func form(_ verb: String, _ context: RequestContext) async throws -> (
     Form, Execution, RunPlan?
   ) {
-    let execution = try await visit.execution(withPayload: true)
-    let payload = try await visit.payloadForReview(of: execution)
+    let execution = try await context.execution(withPayload: true)
+    let payload = try await context.payloadForReview(of: execution)
     let link = Link.execution(execution.id)
     var form = Form(
       "\(verb) \(execution.job)", [Field("note", "Note", hint: "Stored with the execution.")],
-      visit,
+      context,
       back: link)
     let hosts = HTML.code(execution.placement?.required ?? "")
     form.about = .line(
@@ -119,15 +120,15 @@ enum ApprovalPages {
     }
     let plan: RunPlan? =
       execution.awaitsApproval
-      ? try await visit.readIfServed(
+      ? try await context.readIfServed(
         Methods.ExecutionService.getRunPlan, GetRunPlanRequest(execution: execution.id)) : nil
-    var preview = try await visit.parameterSection(
-      of: execution, isMasked: !visit.mayDecide(execution))
-    preview += await visit.review(plan)
+    var preview = try await context.parameterSection(
+      of: execution, isMasked: !context.mayDecide(execution))
+    preview += await context.review(plan)
     if !payload.isEmpty {
       preview += .section("Payload", Payload(payload).html(download: link / "payload"))
     }
-    if visit.mayDecide(execution), !execution.item.isEmpty {
+    if context.mayDecide(execution), !execution.item.isEmpty {
       preview += .section("Item", Payload(execution.item).html())
     }
     if !preview.isEmpty { form.preview = preview }

@@ -39,9 +39,10 @@ enum BulkAction: String, CaseIterable, Sendable {
       && (list.executions.isEmpty || !ExecutionQuery.views.contains { terms.contains($0.term) })
   }
 
-  func matching(_ visit: RequestContext) async throws -> Form {
+  func matching(_ context: RequestContext) async throws -> Form {
     var form = form(
-      [Field("filter", "Filter").required], visit, back: .executions(where: visit.input["filter"]))
+      [Field("filter", "Filter").required], context,
+      back: .executions(where: context.input["filter"]))
     if self == .requeue {
       form.about +=
         " It skips one-off commands, parts of flows, and executions that already have a rerun."
@@ -51,53 +52,53 @@ enum BulkAction: String, CaseIterable, Sendable {
     let spares = self == .requeue && leavesOut(.completed, form.values) && !typed.isEmpty
     let filter = FilterText.all([typed, spares ? "state != COMPLETED" : ""])
     form.command = command([], form.values).option("filter", filter)
-    try await form.tryOut(visit) { values in
-      let total = try await start(Selection(filter: filter), values, isDryRun: true, visit)
+    try await form.tryOut(context) { values in
+      let total = try await start(Selection(filter: filter), values, isDryRun: true, context)
       var parts: [HTML] = []
       var rest = total.total
       for state in states where rest > 0 && !total.counting || leavesOut(state, values) {
         let selection = Selection(filter: FilterText.all([typed, "state = " + state.word]))
-        let count = try await start(selection, values, isDryRun: true, visit)
+        let count = try await start(selection, values, isDryRun: true, context)
         rest -= min(rest, count.total)
         parts.append(part(count, state, values))
       }
       guard self == .requeue,
-        let flows = try? await visit.executions(filter, maximum: 100).requeuedFlows,
-        let plans = try? await visit.requeuePreview(request(flows, values), skipsRequeued: true),
+        let flows = try? await context.executions(filter, maximum: 100).requeuedFlows,
+        let plans = try? await context.requeuePreview(request(flows, values), skipsRequeued: true),
         !plans.isEmpty
       else { return summary(total, parts) }
       return "\(summary(total, parts))<p>The flows among the newest 100 matches:</p>\(plans)"
     }
     return form.submits(title) { values in
-      let operation = try await start(Selection(filter: filter), values, isDryRun: false, visit)
+      let operation = try await start(Selection(filter: filter), values, isDryRun: false, context)
       return .done("", at: .operation(operation.id))
     }
   }
 
-  func ticked(_ visit: RequestContext) async throws -> Form {
-    let ids = visit.input.ticked("id")
+  func ticked(_ context: RequestContext) async throws -> Form {
+    let ids = context.input.ticked("id")
     guard (1...BulkAction.maxTicked).contains(ids.count) else {
-      var form = Form(title, [], visit, back: .executions)
+      var form = Form(title, [], context, back: .executions)
       form.about = "Select between 1 and \(BulkAction.maxTicked) executions in the list."
       return form
     }
     var found: [Execution] = []
     for id in ids {
-      if let one = try await visit.executionIfStored(id) { found.append(one) }
+      if let one = try await context.executionIfStored(id) { found.append(one) }
     }
     let missing = ids.count - found.count
     // A run stands for its parts. Naming them too would kill a cleanup step, or fail the rerun.
     found.removeAll { self != .discard && (ids.contains($0.parent) || ids.contains($0.run)) }
-    var form = form(self == .requeue ? [SeenReruns.field(found)] : [], visit, back: .executions)
+    var form = form(self == .requeue ? [SeenReruns.field(found)] : [], context, back: .executions)
     let chosen = found.filter { !leavesOut($0.state, form.values) }
     // The node skips executions that it cannot cancel or dismiss, and a resubmitted form must send
     // the same IDs.
     let selection = Selection(ids: (self == .requeue ? chosen : found).map(\.id))
     let hasFlows = self == .requeue && chosen.contains(where: \.mayHaveParts)
     if !chosen.isEmpty { form.command = command(chosen.map(\.id), form.values) }
-    try await form.tryOut(visit) { values in
+    try await form.tryOut(context) { values in
       var total =
-        chosen.isEmpty ? Operation() : try await start(selection, values, isDryRun: true, visit)
+        chosen.isEmpty ? Operation() : try await start(selection, values, isDryRun: true, context)
       let again = self == .requeue ? chosen.count { !$0.requeuedAs.isEmpty } : 0
       if again > 0 {
         total.warnings.append(
@@ -113,7 +114,7 @@ enum BulkAction: String, CaseIterable, Sendable {
       for one in chosen {
         table.add(one.id, [one.badge, .text(one.job), .line(.execution(one.id), one.indexInFlow)])
       }
-      let plans: HTML = hasFlows ? try await visit.requeuePreview(request(selection, values)) : ""
+      let plans: HTML = hasFlows ? try await context.requeuePreview(request(selection, values)) : ""
       return summary(total, parts) + (table.isEmpty ? "" : table.html) + plans
     }
     return form.submits(title) { [found] values in
@@ -127,22 +128,22 @@ enum BulkAction: String, CaseIterable, Sendable {
         return .done("\(past) \(done) of \(ids.count.of("selected execution")).", at: .executions)
       }
       guard self == .requeue else {
-        return outcome(Int(try await start(selection, values, isDryRun: false, visit).done))
+        return outcome(Int(try await start(selection, values, isDryRun: false, context).done))
       }
-      return try await SeenReruns.requeue(request(selection, values), of: found, visit) {
+      return try await SeenReruns.requeue(request(selection, values), of: found, context) {
         outcome($0.count)
       }
     }
   }
 
-  private func form(_ fields: [Field], _ visit: RequestContext, back: Link) -> Form {
+  private func form(_ fields: [Field], _ context: RequestContext, back: Link) -> Form {
     let options = [
       Field(
         "completed", "Include completed executions", .checkbox,
         hint: "They will repeat their work and publish their events again."),
       ExecutionDefinition.keepField,
     ]
-    var form = Form(title, fields + (self == .requeue ? options : []), visit, back: back)
+    var form = Form(title, fields + (self == .requeue ? options : []), context, back: back)
     form.destroys = self == .cancel
     form.about =
       switch self {
@@ -204,22 +205,22 @@ enum BulkAction: String, CaseIterable, Sendable {
   }
 
   private func start(
-    _ selection: Selection, _ values: FormValues, isDryRun: Bool, _ visit: RequestContext
+    _ selection: Selection, _ values: FormValues, isDryRun: Bool, _ context: RequestContext
   )
     async throws -> Operation
   {
     switch self {
     case .requeue:
-      let answer: RequeueExecutionsResponse = try await visit.write(
+      let answer: RequeueExecutionsResponse = try await context.write(
         Methods.ExecutionService.requeueExecutions,
         request(selection, values, isDryRun: isDryRun))
       return answer.operation ?? Operation(total: answer.wouldTouch)
     case .cancel:
-      return try await visit.write(
+      return try await context.write(
         Methods.ExecutionService.cancelExecutions,
         CancelExecutionsRequest(selection: selection, validateOnly: isDryRun))
     case .discard:
-      return try await visit.write(
+      return try await context.write(
         Methods.ExecutionService.discardExecutions,
         DiscardExecutionsRequest(selection: selection, validateOnly: isDryRun))
     }

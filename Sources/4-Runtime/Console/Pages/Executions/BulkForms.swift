@@ -5,48 +5,49 @@ import Messages
 enum BulkForms {
   private static let filter = Field("filter", "Filter")
 
-  static func purge(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Purge queue \(visit.name)", [filter], visit, back: .queue(visit.name))
+  static func purge(_ context: RequestContext) async throws -> Form {
+    var form = Form("Purge queue \(context.name)", [filter], context, back: .queue(context.name))
     form.about =
       """
       Cancels all waiting executions in the queue, or only those that match the filter. Running \
       executions are not affected.
       """
     form.destroys = true
-    form.command = CLICommand("queue purge", visit.name).option("filter", form["filter"])
-    return try await counted(form, "Purge", visit) { values, isDryRun in
-      try await visit.write(
+    form.command = CLICommand("queue purge", context.name).option("filter", form["filter"])
+    return try await counted(form, "Purge", context) { values, isDryRun in
+      try await context.write(
         Methods.QueueService.purgeQueue,
-        PurgeQueueRequest(queue: visit.name, filter: values["filter"], validateOnly: isDryRun))
+        PurgeQueueRequest(queue: context.name, filter: values["filter"], validateOnly: isDryRun))
     }
   }
 
-  static func reprioritize(_ visit: RequestContext) async throws -> Form {
+  static func reprioritize(_ context: RequestContext) async throws -> Form {
     var form = Form(
-      "Change priority in queue \(visit.name)", [filter, .priority(1)], visit,
-      back: .queue(visit.name))
+      "Change priority in queue \(context.name)", [filter, .priority(1)], context,
+      back: .queue(context.name))
     form.about =
       """
       Sets the priority of all waiting executions in the queue, or only of those that match the \
       filter.
       """
-    form.command = CLICommand("queue reprioritize", visit.name).option("filter", form["filter"])
+    form.command = CLICommand("queue reprioritize", context.name).option("filter", form["filter"])
       .option("priority", form["priority"])
-    return try await counted(form, "Change priority", visit) { values, isDryRun in
-      try await visit.write(
+    return try await counted(form, "Change priority", context) { values, isDryRun in
+      try await context.write(
         Methods.QueueService.reprioritizeQueue,
         ReprioritizeQueueRequest(
-          queue: visit.name, filter: values["filter"], priority: try values.number("priority") ?? 0,
+          queue: context.name, filter: values["filter"],
+          priority: try values.number("priority") ?? 0,
           validateOnly: isDryRun))
     }
   }
 
   static func counted(
-    _ form: Form, _ verb: String, of noun: String = "execution", _ visit: RequestContext,
+    _ form: Form, _ verb: String, of noun: String = "execution", _ context: RequestContext,
     _ start: @escaping @Sendable (FormValues, _ isDryRun: Bool) async throws -> Operation
   ) async throws -> Form {
     var form = form
-    try await form.tryOut(visit) { values in
+    try await form.tryOut(context) { values in
       let count = try await start(values, true)
       return """
         <p class="count">\(count.counting ? "At least " : "")\(count.total.of(noun))</p>\

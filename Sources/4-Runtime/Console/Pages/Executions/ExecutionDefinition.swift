@@ -10,20 +10,21 @@ enum ExecutionDefinition {
         "Runs the command and the module files of the original execution, instead of the newest.")
   }
 
-  static func html(_ execution: Execution, _ visit: RequestContext) async throws -> HTML {
+  static func html(_ execution: Execution, _ context: RequestContext) async throws -> HTML {
     let command = Passwords.hiding(inText: execution.command)
     let block: HTML = command.isEmpty ? "" : #"<pre class="document">\#(command)</pre>"#
     // A long script would push the log out of view.
     let isLong = command.utf8.count > 1_000 || command.utf8.count { $0 == 0x0A } > 8
-    let values = try await visit.parameterSection(of: execution)
-    return try await changes(execution, visit) + values
+    let values = try await context.parameterSection(of: execution)
+    return try await changes(execution, context) + values
       + (isLong ? .fold("Command", block) : .section("Command", block))
   }
 
-  private static func changes(_ execution: Execution, _ visit: RequestContext) async throws -> HTML
+  private static func changes(_ execution: Execution, _ context: RequestContext) async throws
+    -> HTML
   {
     guard execution.state == .failed || execution.state == .timeout else { return "" }
-    let found: ExecutionChanges? = try await visit.readIfServed(
+    let found: ExecutionChanges? = try await context.readIfServed(
       Methods.ExecutionService.getExecutionChanges,
       GetExecutionChangesRequest(execution: execution.id))
     guard let found, !found.lastSuccess.isEmpty else { return "" }

@@ -4,14 +4,14 @@ import Units
 
 /// Actions on one execution.
 enum ExecutionForms {
-  static func requeue(_ visit: RequestContext) async throws -> Form {
-    let execution = try await visit.execution(withPayload: true)
-    let passwords = try await visit.passwords(of: execution)
+  static func requeue(_ context: RequestContext) async throws -> Form {
+    let execution = try await context.execution(withPayload: true)
+    let passwords = try await context.passwords(of: execution)
     let input = PayloadInput(
-      schema: try await visit.payloadSchema(ofJob: execution.job), stored: execution.payload,
-      passwords: passwords, visit)
+      schema: try await context.payloadSchema(ofJob: execution.job), stored: execution.payload,
+      passwords: passwords, context)
     var fields = input.fields + [ExecutionDefinition.keepField, SeenReruns.field([execution])]
-    let members = try await visit.members(
+    let members = try await context.members(
       of: execution.id, maxPages: execution.children > 0 ? 1 : 0)
     if members.contains(where: { !$0.step.isEmpty || !$0.host.isEmpty && $0.moreChildren }) {
       fields.append(
@@ -20,7 +20,7 @@ enum ExecutionForms {
           hint: "Also repeats this step and the steps after it. Write a nested step as outer/inner."
         ))
     }
-    var form = Form("Run \(execution.job) again", fields, visit, back: .execution(execution.id))
+    var form = Form("Run \(execution.job) again", fields, context, back: .execution(execution.id))
     let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
       Creates a new execution with a full set of retries. Execution \
@@ -47,27 +47,27 @@ enum ExecutionForms {
       return request
     }
     if execution.mayHaveParts {
-      try await form.tryOut(visit) { values in
-        let plans = try await visit.requeuePreview(makeRequest(values.restoringPasswords()))
+      try await form.tryOut(context) { values in
+        let plans = try await context.requeuePreview(makeRequest(values.restoringPasswords()))
         return difference + plans
       }
     }
     return form.submits("Run again") { values in
-      try await SeenReruns.requeue(makeRequest(values), of: [execution], visit) {
+      try await SeenReruns.requeue(makeRequest(values), of: [execution], context) {
         .done("Started a new execution.", at: .execution($0.first?.requeuedAs ?? execution.id))
       }
     }
   }
 
-  static func cancel(_ visit: RequestContext) async throws -> Form {
-    let execution = try await visit.execution()
+  static func cancel(_ context: RequestContext) async throws -> Form {
+    let execution = try await context.execution()
     let grace = Field(
       "grace", "Grace period", .text, "",
       hint:
         "The time between SIGTERM and SIGKILL. 0s kills immediately. Default: the job's setting.")
-    let isOperator = visit.over(execution).may(.operator)
+    let isOperator = context.over(execution).may(.operator)
     var form = Form(
-      "Cancel \(execution.job)", execution.state == .running && isOperator ? [grace] : [], visit,
+      "Cancel \(execution.job)", execution.state == .running && isOperator ? [grace] : [], context,
       back: .execution(execution.id))
     form.about = """
       The state of execution \(HTML.execution(execution.id)) is \(execution.badge). A running \
@@ -84,7 +84,7 @@ enum ExecutionForms {
     if execution.childrenOpen > 0 {
       form.about +=
         " Its steps, host runs and child executions are also cancelled, except for cleanup steps."
-      let open = try await visit.members(of: execution.id, maxPages: FlowSections.maxPages)
+      let open = try await context.members(of: execution.id, maxPages: FlowSections.maxPages)
         .filter { !$0.id.isEmpty && $0.execution?.state.hasEnded == false }
       let rows = open.prefix(5).map {
         "<p>\(HTML.line($0.linkedTitle, $0.badge, $0.why))</p>" as HTML
@@ -95,16 +95,16 @@ enum ExecutionForms {
     form.destroys = true
     form.command = CLICommand("execution cancel", execution.id).option("grace", form["grace"])
     return form.submits("Cancel execution", done: "Cancellation requested.") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ExecutionService.cancelExecution,
         CancelExecutionRequest(execution: execution.id, grace: try values.duration("grace")))
     }
   }
 
-  static func delete(_ visit: RequestContext) async throws -> Form {
-    let execution = try await visit.execution()
+  static func delete(_ context: RequestContext) async throws -> Form {
+    let execution = try await context.execution()
     var form = Form(
-      "Delete execution of \(execution.job)", [], visit, back: .execution(execution.id))
+      "Delete execution of \(execution.job)", [], context, back: .execution(execution.id))
     form.about = """
       Execution \(HTML.execution(execution.id)) is deleted permanently, including its log and \
       result, and any steps and children.
@@ -112,7 +112,7 @@ enum ExecutionForms {
     form.destroys = true
     form.command = CLICommand("execution delete", execution.id)
     return form.submits("Delete") { _ in
-      try await visit.perform(
+      try await context.perform(
         Methods.ExecutionService.deleteExecution, DeleteExecutionRequest(execution: execution.id))
       return .done("Deleted.", at: .executions(where: FilterText.term("job", execution.job)))
     }

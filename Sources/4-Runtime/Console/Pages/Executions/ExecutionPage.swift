@@ -4,20 +4,20 @@ import Units
 
 /// `/executions/ID`: the outcome in one sentence, followed by the log.
 enum ExecutionPage {
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let execution = try await visit.execution(withPayload: true)
-    let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let execution = try await context.execution(withPayload: true)
+    let payload = try await context.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)
-    let attempt = min(max(1, UInt32(visit.input["attempt"]) ?? .max), max(1, execution.attempt))
-    let flow = try await FlowSections(execution, visit)
+    let attempt = min(max(1, UInt32(context.input["attempt"]) ?? .max), max(1, execution.attempt))
+    let flow = try await FlowSections(execution, context)
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
       actions.insert(flow.requeueButton, at: 0)
-      actions.append(visit.over(execution).button("Delete…", link / "delete"))
+      actions.append(context.over(execution).button("Delete…", link / "delete"))
     } else {
-      let isOwnRun = execution.creator == visit.identity.principal && execution.parent.isEmpty
+      let isOwnRun = execution.creator == context.identity.principal && execution.parent.isEmpty
       let role: Access.Role = isOwnRun ? .runner : .operator
-      actions.insert(visit.over(execution).button("Cancel…", link / "cancel", for: role), at: 0)
+      actions.insert(context.over(execution).button("Cancel…", link / "cancel", for: role), at: 0)
     }
     let title =
       execution.isOneOff
@@ -28,31 +28,31 @@ enum ExecutionPage {
       refresh: (execution.state.hasEnded ? 2 : 1)
         * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
-        .heading(title, actions: actions), verdict(execution, visit.now),
+        .heading(title, actions: actions), verdict(execution, context.now),
         #"<p class="about">\#(story(execution))</p>"#,
-        execution.failedPart?.callout ?? "", try await WaitRemedy.callout(execution, visit),
-        AbandonForm.callout(execution, visit), try await flow.html(),
-        try await ExecutionDefinition.html(execution, visit),
-        attempts(execution, shown: attempt, visit),
+        execution.failedPart?.callout ?? "", try await WaitRemedy.callout(execution, context),
+        AbandonForm.callout(execution, context), try await flow.html(),
+        try await ExecutionDefinition.html(execution, context),
+        attempts(execution, shown: attempt, context),
         try await LogRequests.section(
-          execution, attempt: attempt, isFlow: !flow.members.isEmpty, visit),
+          execution, attempt: attempt, isFlow: !flow.members.isEmpty, context),
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Item", Payload(Passwords().hiding(in: execution.item)).html()),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
-        .fold("Causes and effects", try await Trace.html(of: execution.id, visit)),
-        .fold("Details", details(execution, visit)),
+        .fold("Causes and effects", try await Trace.html(of: execution.id, context)),
+        .fold("Details", details(execution, context)),
         .fold("Attempt \(attempt)", report(execution.attempts.first { $0.number == attempt })),
       ])
   }
 
-  static func payload(_ visit: RequestContext) async throws -> Response {
-    let execution = try await visit.execution(withPayload: true)
-    let payload = try await visit.payloadForReview(of: execution)
-    return .download("\(visit.name).payload", payload)
+  static func payload(_ context: RequestContext) async throws -> Response {
+    let execution = try await context.execution(withPayload: true)
+    let payload = try await context.payloadForReview(of: execution)
+    return .download("\(context.name).payload", payload)
   }
 
-  static func result(_ visit: RequestContext) async throws -> Response {
-    .download("\(visit.name).result", try await visit.execution(withPayload: true).result)
+  static func result(_ context: RequestContext) async throws -> Response {
+    .download("\(context.name).result", try await context.execution(withPayload: true).result)
   }
 
   static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
@@ -97,13 +97,13 @@ enum ExecutionPage {
       execution.requeuedAs.isEmpty ? nil : "run again as \(HTML.execution(execution.requeuedAs))")
   }
 
-  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: RequestContext)
+  private static func attempts(_ execution: Execution, shown: UInt32, _ context: RequestContext)
     -> HTML
   {
     guard execution.attempt > 1 || execution.state == .delayed && execution.attempt > 0 else {
       return ""
     }
-    let base = Link.execution(execution.id).with("stream", visit.input["stream"])
+    let base = Link.execution(execution.id).with("stream", context.input["stream"])
     let tabs = execution.attempts.suffix(20).map { attempt -> (HTML, Link, Bool) in
       let badge =
         attempt.outcome == .unspecified ? Badge.html(state: "RUNNING") : Badge.html(attempt.outcome)
@@ -136,15 +136,15 @@ enum ExecutionPage {
     ])
   }
 
-  private static func details(_ execution: Execution, _ visit: RequestContext) -> HTML {
+  private static func details(_ execution: Execution, _ context: RequestContext) -> HTML {
     let last = execution.attempts.last
     return .facts([
-      ("Queue", visit.link(queue: execution.queue)),
+      ("Queue", context.link(queue: execution.queue)),
       ("Priority", "\(execution.priority)"),
       ("Handler", .code(execution.handler)),
       ("Hosts", .code(execution.placement?.required ?? "")),
       ("Preferred hosts", .code(execution.placement?.preferred ?? "")),
-      ("Module", visit.link(module: execution.module)),
+      ("Module", context.link(module: execution.module)),
       ("Job version", "\(execution.jobVersion)"),
       (
         "Attempts",

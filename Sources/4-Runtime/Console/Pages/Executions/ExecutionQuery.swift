@@ -38,39 +38,40 @@ struct ExecutionQuery {
   let terms: [String]
   let isOldestFirst: Bool
 
-  init(_ visit: RequestContext) async throws {
-    let (bar, state) = (SearchBar(visit.input), visit.input["state"])
-    search = TypedSearch(visit.input["filter"], fields: ExecutionQuery.fields)
-    time = TimeWindow(visit.input, now: visit.now)
+  init(_ context: RequestContext) async throws {
+    let (bar, state) = (SearchBar(context.input), context.input["state"])
+    search = TypedSearch(context.input["filter"], fields: ExecutionQuery.fields)
+    time = TimeWindow(context.input, now: context.now)
     typed =
       search.isFilter
       ? search.filter(offset: bar.offset)
-      : try await ExecutionQuery.filter(for: search.words, visit)
+      : try await ExecutionQuery.filter(for: search.words, context)
     let view = ExecutionQuery.views.first { $0.key == state }
     terms =
       [
-        visit.moduleTerm, bar.jobTerm("job"),
-        FilterText.term("host", visit.input["host"].trimmed),
+        context.moduleTerm, bar.jobTerm("job"),
+        FilterText.term("host", context.input["host"].trimmed),
         view?.term ?? FilterText.term("state", state.uppercased()),
       ] + time.terms("create_time")
-    isOldestFirst = visit.input["order"] == "create_time"
+    isOldestFirst = context.input["order"] == "create_time"
   }
 
   /// Converts words to a filter. Job names and errors each have an index, but a search in both
   /// cannot use one. Most words occur in only one of the two, so this checks which.
-  private static func filter(for words: [String], _ visit: RequestContext) async throws -> String {
+  private static func filter(for words: [String], _ context: RequestContext) async throws -> String
+  {
     var (terms, namesJobs) = ([String](), false)
     for word in words {
       let (part, inError) = (word.lowercased(), FilterText.term("error", word, ":"))
       // Twenty names of the maximum length fit in one filter.
-      let list: ListJobsResponse = try await visit.read(
+      let list: ListJobsResponse = try await context.read(
         Methods.JobService.listJobs,
         ListJobsRequest(pageSize: 20, filter: FilterText.term("name", part.prefix(bytes: 256), ":"))
       )
       let hasAll = list.nextPageToken.isEmpty
       if hasAll, list.jobs.isEmpty {
         terms.append(inError)
-      } else if hasAll, !namesJobs, try await matchesNothing(inError, visit) {
+      } else if hasAll, !namesJobs, try await matchesNothing(inError, context) {
         terms.append(list.jobs.map { FilterText.term("job", $0.name) }.joined(separator: " OR "))
         namesJobs = true
       } else {
@@ -91,8 +92,9 @@ struct ExecutionQuery {
     return [word] + Set(found).subtracting([word]).sorted().prefix(3)
   }
 
-  private static func matchesNothing(_ term: String, _ visit: RequestContext) async throws -> Bool {
-    let list = try await visit.executions(term, maximum: 1)
+  private static func matchesNothing(_ term: String, _ context: RequestContext) async throws -> Bool
+  {
+    let list = try await context.executions(term, maximum: 1)
     return list.executions.isEmpty && list.nextPageToken.isEmpty
   }
 }

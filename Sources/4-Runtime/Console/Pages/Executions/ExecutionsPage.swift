@@ -4,38 +4,38 @@ import Units
 /// `/executions`: the list of executions. The URL holds the query, and bulk actions use the same
 /// query.
 enum ExecutionsPage {
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let query = try await ExecutionQuery(visit)
-    let (first, later) = (visit.here.firstPage, query.time.pinning(visit.here))
+  static func render(_ context: RequestContext) async throws -> Page {
+    let query = try await ExecutionQuery(context)
+    let (first, later) = (context.here.firstPage, query.time.pinning(context.here))
     var listing = Listing(
-      visit, at: later, typed: query.typed, within: query.terms, problem: query.time.problem)
+      context, at: later, typed: query.typed, within: query.terms, problem: query.time.problem)
     let list: ListExecutionsResponse = try await listing.read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(
         pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter,
-        orderBy: query.isOldestFirst ? "create_time asc" : ""), visit)
+        orderBy: query.isOldestFirst ? "create_time asc" : ""), context)
     let isWaitingView = FilterText.terms(of: listing.filter).contains(FilterText.waiting)
     let shown = list.executions.filter { !isWaitingView || !$0.isRunningFlow }
     let omitted = list.executions.count - shown.count
     let blocked = FilterText.replacingState(in: listing.filter, with: "state = BLOCKED")
     let flows = HTML.link("\(omitted.of("running flow"))", .executions(where: blocked))
     let omission: HTML = omitted == 0 ? "" : "<p>This page omits \(flows).</p>"
-    var rows = table(shown, within: query.typed, at: first, changes: .held, visit)
+    var rows = table(shown, within: query.typed, at: first, changes: .held, context)
     rows.order = (query.isOldestFirst ? "create_time" : "create_time desc", first)
     let possible = BulkAction.allCases.filter { action in
-      visit.may(.operator) && action.mayApply(toAnyOf: list, filter: listing.filter)
+      context.may(.operator) && action.mayApply(toAnyOf: list, filter: listing.filter)
     }
     rows.ticks(
       name: "id", actions: possible.map { ($0.verb + "…", $0.link / "ticked") },
-      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
-    var actions = [visit.button("Operations", .operations, for: .viewer)]
+      kept: [Parameters.Pair(name: Form.backName, value: context.here.text)])
+    var actions = [context.button("Operations", .operations, for: .viewer)]
     // Bulk actions need a filter, because the API rejects an action on all executions.
-    if listing.filter != visit.moduleTerm {
+    if listing.filter != context.moduleTerm {
       actions += possible.map {
-        visit.button($0.verbForAll + "…", $0.link.with("filter", listing.filter))
+        context.button($0.verbForAll + "…", $0.link.with("filter", listing.filter))
       }
     }
-    let bar = SearchBar(visit.input)
+    let bar = SearchBar(context.input)
     let isUnfinished = list.note?.stoppedEarly == true
     let readsMany = isUnfinished || !query.search.isFilter && !query.typed.isEmpty
     return Page(
@@ -43,7 +43,7 @@ enum ExecutionsPage {
       [
         .heading("Executions", actions: actions),
         views(
-          query, listing, list.counts, status: try? await visit.status(), at: first
+          query, listing, list.counts, status: try? await context.status(), at: first
         ),
         bar.html(
           .executions, listing,
@@ -54,21 +54,23 @@ enum ExecutionsPage {
         SearchBar.unfinished(
           list.note, noun: "execution", found: list.executions.count,
           further: later.with("page", list.nextPageToken)),
-        isUnfinished && rows.isEmpty ? "" : rows.html(ifEmpty: nothing(query, listing, visit)),
+        isUnfinished && rows.isEmpty ? "" : rows.html(ifEmpty: nothing(query, listing, context)),
         omission,
         listing.pager(isUnfinished && rows.isEmpty ? "" : list.nextPageToken, list.note),
       ])
   }
 
-  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: RequestContext)
+  private static func nothing(
+    _ query: ExecutionQuery, _ listing: Listing, _ context: RequestContext
+  )
     -> HTML
   {
-    let first = visit.here.firstPage
+    let first = context.here.firstPage
     if listing.isRefused, query.search.isFilter, query.time.problem == nil {
       let quoted = first.with("filter", "\"\(listing.typed)\"")
       return "Fix the filter, or \(HTML.link("search for this text in errors", quoted))."
     }
-    if listing.isRefused || listing.filter.isEmpty || !visit.module.isEmpty {
+    if listing.isRefused || listing.filter.isEmpty || !context.module.isEmpty {
       return listing.nothing(
         "execution", otherwise: "No executions yet. \(HTML.link("Run a job", .jobs))")
     }
@@ -77,7 +79,7 @@ enum ExecutionsPage {
     let hint: HTML = "This search covers job names and errors. \(wider). "
     return """
       No \(if: !listing.pageToken.isEmpty, "more ")matching executions. \
-      \(if: !query.search.isFilter && !listing.typed.isEmpty, hint)\(if: !visit.input["job"].isEmpty, "The Job field needs the full name. ")\(HTML.link("Show all", .executions))
+      \(if: !query.search.isFilter && !listing.typed.isEmpty, hint)\(if: !context.input["job"].isEmpty, "The Job field needs the full name. ")\(HTML.link("Show all", .executions))
       """
   }
 
@@ -85,7 +87,7 @@ enum ExecutionsPage {
   /// point to `page`.
   static func table(
     _ executions: [Execution], within filter: String = "", at page: Link = .executions,
-    showsJob: Bool = true, changes: Table.Changes = .shown, _ visit: RequestContext
+    showsJob: Bool = true, changes: Table.Changes = .shown, _ context: RequestContext
   ) -> Table {
     let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Details"
     var columns: [Table.Column] = [
@@ -109,7 +111,7 @@ enum ExecutionsPage {
         execution.badge, .execution(execution.id),
         HTML([.line(execution.why, .muted(execution.indexInFlow)), labels, more], separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
-        .exactTime(execution.createTime), .duration(execution.age(at: visit.now)),
+        .exactTime(execution.createTime), .duration(execution.age(at: context.now)),
       ]
       if showsJob {
         let only: HTML = """
@@ -119,7 +121,7 @@ enum ExecutionsPage {
           """
         cells.insert("\(HTML.job(execution.job)) \(only)", at: 1)
       }
-      table.add(execution.id, cells, canTick: visit.over(execution).may(.operator))
+      table.add(execution.id, cells, canTick: context.over(execution).may(.operator))
     }
     return table
   }

@@ -3,11 +3,11 @@ import Units
 
 /// `/operations`: long-running bulk actions on executions or events.
 enum OperationPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "subject")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "subject")
     let list: ListOperationsResponse = try await listing.read(
       Methods.OperationService.listOperations,
-      ListOperationsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListOperationsRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     let nothing = listing.nothing(
       "operation", otherwise: "No operations yet. Bulk actions, backfills and replays appear here.")
     return Page(
@@ -38,8 +38,8 @@ enum OperationPages {
     return table
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let operation = try await find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let operation = try await find(context)
     let isRunning = operation.state == .running
     let filter = operation.selection?.filter ?? ""
     // An operation on the dead letters of executions has no subject.
@@ -56,7 +56,7 @@ enum OperationPages {
         .heading(
           .title("Operation", .operations, id: operation.id),
           about: purpose(operation),
-          actions: isRunning ? [visit.post("Stop", .operation(operation.id) / "stop")] : []),
+          actions: isRunning ? [context.post("Stop", .operation(operation.id) / "stop")] : []),
         verdict, .warnings(errors),
         .facts([
           ("Consumer", .link(consumer, .consumer(consumer))),
@@ -78,22 +78,22 @@ enum OperationPages {
       ])
   }
 
-  static func stop(_ visit: RequestContext) async throws -> Form {
-    let operation = try await find(visit)
-    var form = Form("Stop operation", [], visit, back: .operation(operation.id))
+  static func stop(_ context: RequestContext) async throws -> Form {
+    let operation = try await find(context)
+    var form = Form("Stop operation", [], context, back: .operation(operation.id))
     form.about = "\(purpose(operation)). Work that is already done is not rolled back."
     form.command = CLICommand("operation cancel", operation.id)
     return form.submits(
       "Stop", done: "Operation stopped. Work that was already done is not rolled back."
     ) { _ in
-      try await visit.perform(
+      try await context.perform(
         Methods.OperationService.cancelOperation, CancelOperationRequest(operation: operation.id))
     }
   }
 
-  private static func find(_ visit: RequestContext) async throws -> Operation {
-    try await visit.read(
-      Methods.OperationService.getOperation, GetOperationRequest(operation: visit.name))
+  private static func find(_ context: RequestContext) async throws -> Operation {
+    try await context.read(
+      Methods.OperationService.getOperation, GetOperationRequest(operation: context.name))
   }
 
   private static func purpose(_ operation: Operation) -> HTML {

@@ -13,31 +13,31 @@ enum SeenReruns {
 
   /// Sends the request unless one of the executions has a rerun that the form did not show.
   static func requeue(
-    _ request: RequeueExecutionsRequest, of executions: [Execution], _ visit: RequestContext,
+    _ request: RequeueExecutionsRequest, of executions: [Execution], _ context: RequestContext,
     done: ([RequeueExecutionsResponse.Item]) -> Form.Outcome
   ) async throws -> Form.Outcome {
     do {
       // The fingerprints are taken before the check, so the node detects any rerun that follows it.
-      let confirmed = try await visit.confirmingPlans(of: request)
-      if let outcome = try await unseen(executions, visit) { return outcome }
-      let answer: RequeueExecutionsResponse = try await visit.node.write(
+      let confirmed = try await context.confirmingPlans(of: request)
+      if let outcome = try await unseen(executions, context) { return outcome }
+      let answer: RequeueExecutionsResponse = try await context.node.write(
         Methods.ExecutionService.requeueExecutions, confirmed,
-        form: visit.input.value(name) ?? visit.input[Form.keyName])
-      visit.warnings.add(answer.answerWarnings)
+        form: context.input.value(name) ?? context.input[Form.keyName])
+      context.warnings.add(answer.answerWarnings)
       return done(answer.items)
     } catch {
-      guard let outcome = try? await unseen(executions, visit) else { throw error }
+      guard let outcome = try? await unseen(executions, context) else { throw error }
       return outcome
     }
   }
 
-  private static func unseen(_ shown: [Execution], _ visit: RequestContext) async throws -> Form
+  private static func unseen(_ shown: [Execution], _ context: RequestContext) async throws -> Form
     .Outcome?
   {
-    var (fresh, current) = (visit, [Execution]())
+    var (fresh, current) = (context, [Execution]())
     fresh.node.hasCaughtUp = false
     for one in shown { current.append(try await fresh.execution(one.id)) }
-    guard let seen = visit.input.value(name), seen != field(current).initial else { return nil }
+    guard let seen = context.input.value(name), seen != field(current).initial else { return nil }
     return .done(notice, at: shown.count == 1 ? .execution(current[0].requeuedAs) : .executions)
   }
 }

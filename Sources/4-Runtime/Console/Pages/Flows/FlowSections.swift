@@ -10,13 +10,13 @@ struct FlowSections {
   static let maxPages = 11
 
   private let execution: Execution
-  private let visit: RequestContext
+  private let context: RequestContext
   let members: [FlowNode]
 
-  init(_ execution: Execution, _ visit: RequestContext) async throws {
-    (self.execution, self.visit) = (execution, visit)
+  init(_ execution: Execution, _ context: RequestContext) async throws {
+    (self.execution, self.context) = (execution, context)
     let isParent = execution.children > 0 || execution.state == .blocked
-    members = isParent ? try await visit.members(of: execution.id, maxPages: Self.maxPages) : []
+    members = isParent ? try await context.members(of: execution.id, maxPages: Self.maxPages) : []
   }
 
   private var hasHosts: Bool { members.first?.host.isEmpty == false }
@@ -26,10 +26,10 @@ struct FlowSections {
   /// whole flow can be rerun.
   var requeueButton: HTML {
     guard execution.parent.isEmpty else {
-      return visit.button("View parent", .execution(execution.parent), for: .viewer)
+      return context.button("View parent", .execution(execution.parent), for: .viewer)
     }
-    if execution.isOneOff { return OneOffForm.againButton(execution, visit) }
-    return visit.over(execution).button(
+    if execution.isOneOff { return OneOffForm.againButton(execution, context) }
+    return context.over(execution).button(
       members.unfinished.isEmpty ? "Run again…" : "Run failed parts again…",
       Link.execution(execution.id) / "requeue",
       isMain: execution.deadLetter && execution.requeuedAs.isEmpty)
@@ -41,16 +41,17 @@ struct FlowSections {
       "View as list", .executions(where: FilterText.term("parent", execution.id)))
     let title = Self.title(of: members)
     guard hasSteps || title == "Children" && members.count <= Self.maxDrawnChildren else {
-      let grid = HostGrid(parent: execution.id, nodes: members, input: visit.input)
-      let matrix = hasHosts ? try await HostMatrix(execution.id, members, visit) : nil
+      let grid = HostGrid(parent: execution.id, nodes: members, input: context.input)
+      let matrix = hasHosts ? try await HostMatrix(execution.id, members, context) : nil
       return HTML([
         .section(title, aside: .line(.muted(execution.target?.html ?? ""), list), grid.html),
-        matrix?.html ?? "", RunTimeline(members, inner: matrix?.steps ?? [:], now: visit.now).html,
+        matrix?.html ?? "",
+        RunTimeline(members, inner: matrix?.steps ?? [:], now: context.now).html,
       ])
     }
     let inner = try await innerMembers()
     return .section(title, aside: list, graph.html(named: title) + table) + grids(inner)
-      + RunTimeline(members, inner: inner, now: visit.now).html
+      + RunTimeline(members, inner: inner, now: context.now).html
   }
 
   private static func title(of members: [FlowNode]) -> String {
@@ -65,7 +66,7 @@ struct FlowSections {
     for node in parents.sorted(by: { $0.phase.urgency < $1.phase.urgency }).prefix(
       Self.maxInnerFlows)
     {
-      inner[node.id] = try await visit.members(of: node.id, maxPages: Self.maxPages)
+      inner[node.id] = try await context.members(of: node.id, maxPages: Self.maxPages)
     }
     return inner
   }
@@ -90,7 +91,7 @@ struct FlowSections {
       let detail =
         node.kept
         ? "reused"
-        : one.childrenOpen > 0 ? progress : one.age(at: visit.now)?.brief ?? node.conditions.first
+        : one.childrenOpen > 0 ? progress : one.age(at: context.now)?.brief ?? node.conditions.first
       return FlowGraph.Box(
         key: key, needs: needs, title: node.title,
         about: node.stateLabel + (detail.map { " · " + $0 } ?? ""),
@@ -117,7 +118,7 @@ struct FlowSections {
         [
           node.badge, node.linkedTitle, Self.list(node.needs), Self.list(node.conditions),
           node.details,
-          .duration(node.execution?.age(at: visit.now)),
+          .duration(node.execution?.age(at: context.now)),
         ])
     }
     return table.html

@@ -14,21 +14,21 @@ struct HostMatrix {
   private(set) var steps: [String: [FlowNode]] = [:]
 
   /// The query is that of `HostGrid`. In addition, `row` is the index of the first host.
-  init(_ parent: String, _ nodes: [FlowNode], _ visit: RequestContext) async throws {
-    let phase = FlowNode.Phase(rawValue: visit.input["show"].uppercased())
+  init(_ parent: String, _ nodes: [FlowNode], _ context: RequestContext) async throws {
+    let phase = FlowNode.Phase(rawValue: context.input["show"].uppercased())
     // Nodes are large, and there may be thousands, so only their indexes are sorted.
     let urgencies = nodes.map(\.phase.urgency)
     var chosen = nodes.indices.filter { phase == nil || nodes[$0].phase == phase }
     if chosen.count > Self.maxRows { chosen.sort { urgencies[$0] < urgencies[$1] } }
     page = Link.execution(parent).with("show", phase?.rawValue.lowercased() ?? "")
     total = chosen.count
-    first = Int(visit.input["row"]).flatMap { chosen.indices.contains($0) ? $0 : nil } ?? 0
+    first = Int(context.input["row"]).flatMap { chosen.indices.contains($0) ? $0 : nil } ?? 0
     var cells = 0
     for index in chosen.dropFirst(first).prefix(Self.maxRows) where cells < Self.maxCells {
       let host = nodes[index]
       hosts.append(host)
       guard host.moreChildren, !host.id.isEmpty else { continue }
-      let own = try await visit.members(of: host.id, maxPages: 1).filter { !$0.step.isEmpty }
+      let own = try await context.members(of: host.id, maxPages: 1).filter { !$0.step.isEmpty }
       steps[host.id] = own
       cells += own.count
     }

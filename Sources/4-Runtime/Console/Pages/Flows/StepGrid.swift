@@ -7,11 +7,12 @@ enum StepGrid {
   private static let maxNodes = 1_000
 
   /// - Parameter runs: newest first.
-  static func section(_ job: Job, runs: [Execution], _ visit: RequestContext) async throws -> HTML {
+  static func section(_ job: Job, runs: [Execution], _ context: RequestContext) async throws -> HTML
+  {
     let hasHosts = [.all, .count].contains(job.target?.mode)
     var (columns, count) = ([(run: Execution, steps: [FlowNode])](), 0)
     for run in runs where !job.steps.isEmpty && count < maxNodes {
-      let flow: GetFlowResponse? = try await visit.readIfServed(
+      let flow: GetFlowResponse? = try await context.readIfServed(
         Methods.ExecutionService.getFlow, GetFlowRequest(execution: run.id, depth: hasHosts ? 2 : 1)
       )
       count += flow?.nodes.count ?? 0
@@ -24,12 +25,12 @@ enum StepGrid {
     var seen = Set<String>()
     let names = job.steps.map(\.name) + columns.flatMap(\.steps).map(\.step)
     let rows = names.filter { seen.insert($0).inserted }.map { name in
-      row(name, columns.map { $0.steps.filter { $0.step == name } }, now: visit.now)
+      row(name, columns.map { $0.steps.filter { $0.step == name } }, now: context.now)
     }
     let heads = columns.map { run, _ -> HTML in
       #"<th scope="col">\#(HTML.link(markup: .time(run.createTime), .execution(run.id)))</th>"#
     }
-    let total = row("Whole run", columns.map { [FlowNode(execution: $0.run)] }, now: visit.now)
+    let total = row("Whole run", columns.map { [FlowNode(execution: $0.run)] }, now: context.now)
     return .section(
       "Steps by run",
       aside: .muted("Newest first\(if: hasHosts, ", with the worst host of each step")"),

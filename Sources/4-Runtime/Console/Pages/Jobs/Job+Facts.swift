@@ -21,12 +21,12 @@ extension Job {
   }
 
   /// Returns the job's settings, except its command, schedules, configuration and schema.
-  func definition(_ visit: RequestContext) -> HTML {
+  func definition(_ context: RequestContext) -> HTML {
     let limit = concurrency?.limit ?? 0
     var facts: [(String, HTML?)] = [
       ("Handler", "\(HTML.code(handler))\(if: !runtime.isEmpty, ", a \(runtime) function")"),
-      ("Module", visit.link(module: module)),
-      ("Queue", "\(visit.link(queue: queue)), priority \(priority)"),
+      ("Module", context.link(module: module)),
+      ("Queue", "\(context.link(queue: queue)), priority \(priority)"),
     ]
     // A job whose steps all run other jobs has no attempts, so these defaults would mislead.
     if steps.isEmpty || hasStepCommands {

@@ -7,7 +7,7 @@ import Units
 struct JobDraft: Sendable {
   private static let paths = Set(JobRow.all.map(\.path) + [ParametersField.name])
 
-  private let visit: RequestContext
+  private let context: RequestContext
   private let values: FormValues
   /// The stored job, or the initial values of a new job, which has no ID.
   private let base: Job
@@ -24,10 +24,12 @@ struct JobDraft: Sendable {
   }
   var changesNothing: Bool { !isNew && values.changed.isEmpty && secret == nil }
 
-  init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ visit: RequestContext)
+  init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ context: RequestContext)
     throws(Failure)
   {
-    (self.visit, self.base, values, secret) = (visit, base, Self.jobValues(form), NewSecret(form))
+    (self.context, self.base, values, secret) = (
+      context, base, Self.jobValues(form), NewSecret(form)
+    )
     var kept = Job(
       name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
     kept.target = base.target
@@ -71,9 +73,9 @@ struct JobDraft: Sendable {
       }
       throw Failure.field("command", .fieldInvalid, "enter a command, a handler or steps")
     }
-    try await secret?.check(visit)
+    try await secret?.check(context)
     if let own = schedules.first(where: { $0.name == "default" }) {
-      do { _ = try await CronFields.preview(of: own, visit) } catch let problem as HTTPProblem {
+      do { _ = try await CronFields.preview(of: own, context) } catch let problem as HTTPProblem {
         let isZone = problem.failure.violations.contains { $0.field.hasSuffix("zone") }
         throw problem.at(isZone ? "zone" : "schedule")
       }
@@ -89,18 +91,18 @@ struct JobDraft: Sendable {
     }
     let queueWarnings = try await queueWarnings()
     // The secret is created first, because the job may be due immediately.
-    let made = try await secret?.create(visit)
+    let made = try await secret?.create(context)
     let saved: Job
     do {
       saved = try await send(isDryRun: false)
     } catch let problem as HTTPProblem
       where ![.unavailable, .deadlineExceeded].contains(problem.failure.code)
     {
-      if let made { try await made.delete(version: made.version, visit) }
+      if let made { try await made.delete(version: made.version, context) }
       throw problem
     }
     try await copySchedules()
-    visit.warnings.add(queueWarnings + saved.warnings)
+    context.warnings.add(queueWarnings + saved.warnings)
     return saved
   }
 
@@ -108,12 +110,12 @@ struct JobDraft: Sendable {
     for var schedule in schedules {
       schedule.job = job.name
       do {
-        try await visit.perform(
+        try await context.perform(
           Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
       } catch let problem as HTTPProblem
         where ![.unavailable, .deadlineExceeded].contains(problem.failure.code)
       {
-        visit.warnings.add([
+        context.warnings.add([
           "schedule \(schedule.name) was not copied: \(problem.failure.message)"
         ])
       }
@@ -121,10 +123,10 @@ struct JobDraft: Sendable {
   }
 
   private func send(isDryRun: Bool) async throws -> Job {
-    let key = isDryRun ? "" : visit.input[Form.keyName]
+    let key = isDryRun ? "" : context.input[Form.keyName]
     do {
       if isNew {
-        return try await visit.node.write(
+        return try await context.node.write(
           Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: isDryRun),
           form: key)
       }
@@ -132,8 +134,8 @@ struct JobDraft: Sendable {
       guard !values.changed.isEmpty else { return base }
       let request = UpdateJobRequest(
         job: job, updateMask: JobEditor.mask(values),
-        expectedVersion: visit.purpose == .submit ? values.version : 0, validateOnly: isDryRun)
-      return try await visit.node.write(Methods.JobService.updateJob, request, form: key)
+        expectedVersion: context.purpose == .submit ? values.version : 0, validateOnly: isDryRun)
+      return try await context.node.write(Methods.JobService.updateJob, request, form: key)
     } catch let problem as HTTPProblem
       where !values.changed.contains("payload_schema") && !values.text(ParametersField.name).isEmpty
       && problem.failure.violations.first?.field.hasPrefix("job.payload_schema") == true
@@ -143,13 +145,13 @@ struct JobDraft: Sendable {
     } catch let problem as HTTPProblem where problem.failure.violations.isEmpty {
       if problem.failure.code == .alreadyExists { throw problem.at("name") }
       let module = values.text("module")
-      let isForeign = !visit.over(module: module, queue: nil, name: nil).may(.operator)
-      if isForeign, !visit.ownModules.isEmpty {
+      let isForeign = !context.over(module: module, queue: nil, name: nil).may(.operator)
+      if isForeign, !context.ownModules.isEmpty {
         var failure = problem.failure
         failure.message =
           """
           your role covers only jobs in these modules: \
-          \(visit.ownModules.joined(separator: ", "))
+          \(context.ownModules.joined(separator: ", "))
           """
         throw HTTPProblem(problem.status, failure).at("module")
       }
@@ -173,14 +175,14 @@ struct JobDraft: Sendable {
   private func queueWarnings() async throws -> [String] {
     let name = values.text("queue")
     guard !["", "default", base.queue].contains(name) else { return [] }
-    guard visit.over(queue: name).may(.viewer) else {
-      let users: ListJobsResponse = try await visit.read(
+    guard context.over(queue: name).may(.viewer) else {
+      let users: ListJobsResponse = try await context.read(
         Methods.JobService.listJobs,
         ListJobsRequest(pageSize: 1, filter: FilterText.term("queue", name)))
       return users.jobs.isEmpty
         ? ["none of your jobs uses queue '\(name)', so this may create a new queue"] : []
     }
-    let queue: Queue? = try await visit.readIfServed(
+    let queue: Queue? = try await context.readIfServed(
       Methods.QueueService.getQueue, GetQueueRequest(queue: name))
     return queue == nil ? ["queue '\(name)' does not exist yet and will be created"] : []
   }
@@ -188,22 +190,22 @@ struct JobDraft: Sendable {
   // MARK: Preview
 
   static func preview(
-    in form: inout Form, from base: Job, schedules: [Schedule] = [], _ visit: RequestContext
+    in form: inout Form, from base: Job, schedules: [Schedule] = [], _ context: RequestContext
   ) async throws {
     var times = HTML()
-    try await form.tryOut(visit) { values in
-      times = try await dueTimes(values, base, visit)
+    try await form.tryOut(context) { values in
+      times = try await dueTimes(values, base, context)
       guard values.isPosted else { return "" }
       // A marker in place of a default may not satisfy the schema.
       var values = values
       values.restored["payload_schema"] = try values.restoringPasswords().restored["payload_schema"]
-      return try await JobDraft(values, from: base, schedules: schedules, visit).remarks()
+      return try await JobDraft(values, from: base, schedules: schedules, context).remarks()
     }
     // The next scheduled runs stay visible even if another field is invalid.
     form.preview = form.preview.map { $0 + times }
   }
 
-  private static func dueTimes(_ values: FormValues, _ base: Job, _ visit: RequestContext)
+  private static func dueTimes(_ values: FormValues, _ base: Job, _ context: RequestContext)
     async throws
     -> HTML
   {
@@ -215,7 +217,7 @@ struct JobDraft: Sendable {
     case Job.bootSchedule: return "<p>The job runs on each host when the host boots.</p>"
     case let text: schedule.timing = .cron(text)
     }
-    return try await CronFields.preview(of: schedule, visit)
+    return try await CronFields.preview(of: schedule, context)
   }
 
   /// Returns the warnings for the preview, or nothing while required fields are empty.
@@ -227,7 +229,7 @@ struct JobDraft: Sendable {
     let aboutJob = try await check().filter {
       $0.code != .secretUnavailable || $0.subjects.first != secret?.name
     }
-    let warnings = visit.callouts(aboutJob) + .warnings(try await queueWarnings())
+    let warnings = context.callouts(aboutJob) + .warnings(try await queueWarnings())
     guard let secret, !secret.name.isEmpty else { return warnings }
     return warnings
       + """

@@ -11,32 +11,32 @@ enum JobEditor {
 
   private static let blank = Job(queue: "default")
 
-  static func create(_ visit: RequestContext) async throws -> Form {
-    try await create(asFlow: false, visit)
+  static func create(_ context: RequestContext) async throws -> Form {
+    try await create(asFlow: false, context)
   }
 
-  static func createFlow(_ visit: RequestContext) async throws -> Form {
-    try await create(asFlow: true, visit)
+  static func createFlow(_ context: RequestContext) async throws -> Form {
+    try await create(asFlow: true, context)
   }
 
-  private static func create(asFlow: Bool, _ visit: RequestContext) async throws -> Form {
-    let own = visit.ownModules
+  private static func create(asFlow: Bool, _ context: RequestContext) async throws -> Form {
+    let own = context.ownModules
     var start = blank
-    start.module = own.contains(visit.module) ? visit.module : own.first ?? ""
-    let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, visit)
-    var form = Form(asFlow ? "New flow" : "New job", fields, visit, back: .jobs)
+    start.module = own.contains(context.module) ? context.module : own.first ?? ""
+    let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, context)
+    var form = Form(asFlow ? "New flow" : "New job", fields, context, back: .jobs)
     form.command = creation(form.values)
-    try await JobDraft.preview(in: &form, from: start, visit)
+    try await JobDraft.preview(in: &form, from: start, context)
     return form.submits("Create") { [start] values in
-      .done("Created.", at: try await JobDraft(values, from: start, visit).save().link)
+      .done("Created.", at: try await JobDraft(values, from: start, context).save().link)
     }
   }
 
-  static func copy(_ visit: RequestContext) async throws -> Form {
-    let source = try await PortableJob(visit)
+  static func copy(_ context: RequestContext) async throws -> Form {
+    let source = try await PortableJob(context)
     var start = source.job
     start.name += "-copy"
-    var fields = try await JobLayout.fields(start, isNew: true, visit)
+    var fields = try await JobLayout.fields(start, isNew: true, context)
     let others = source.schedules.filter { $0.name != "default" }
     if !others.isEmpty, let index = fields.firstIndex(where: { $0.name == "zone" }) {
       let box = Field(
@@ -44,7 +44,7 @@ enum JobEditor {
         hint: others.map(\.name).joined(separator: ", "))
       fields.insert(box, at: index + 1)
     }
-    var form = Form("Copy \(source.job.name)", fields, visit, back: source.job.link)
+    var form = Form("Copy \(source.job.name)", fields, context, back: source.job.link)
     form.about = """
       The copy has its own history. It is not managed by a manifest, and events do not trigger \
       it.
@@ -53,18 +53,18 @@ enum JobEditor {
     if source.schedules.isEmpty, fields.allSatisfy({ $0.hiddenText == nil }) {
       form.command = creation(form.values)
     }
-    try await JobDraft.preview(in: &form, from: start, schedules: source.schedules, visit)
+    try await JobDraft.preview(in: &form, from: start, schedules: source.schedules, context)
     return form.submits("Create") { [start] values in
-      let draft = try JobDraft(values, from: start, schedules: source.schedules, visit)
+      let draft = try JobDraft(values, from: start, schedules: source.schedules, context)
       return .done("Created.", at: try await draft.save().link)
     }
   }
 
-  static func edit(_ visit: RequestContext) async throws -> Form {
-    let job = try await visit.job()
-    try visit.over(job).requireForForm(.operator)
+  static func edit(_ context: RequestContext) async throws -> Form {
+    let job = try await context.job()
+    try context.over(job).requireForForm(.operator)
     var form = Form(
-      "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, visit), visit,
+      "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, context), context,
       back: job.link)
     form.about = "Existing executions keep the job definition that they were created with."
     if !job.module.isEmpty {
@@ -76,9 +76,9 @@ enum JobEditor {
     form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
       .after(NewSecret(form.values)?.command)
     if form.values.changed.contains("steps"), !canSpellSteps(form.values) { form.command = nil }
-    try await JobDraft.preview(in: &form, from: job, visit)
+    try await JobDraft.preview(in: &form, from: job, context)
     return form.submits("Save") { values in
-      let draft = try JobDraft(values, from: job, visit)
+      let draft = try JobDraft(values, from: job, context)
       _ = try await draft.save()
       return .done(draft.changesNothing ? "No changes to save." : "Saved.", at: job.link)
     }

@@ -3,10 +3,10 @@ import Units
 
 /// Actions on a job.
 enum JobForms {
-  static func run(_ visit: RequestContext) async throws -> Form {
-    let job = try await visit.job()
-    guard visit.over(job).may(.operator) else { return try SelfService.run(job, visit) }
-    let input = PayloadInput(schema: job.payloadSchema, visit)
+  static func run(_ context: RequestContext) async throws -> Form {
+    let job = try await context.job()
+    guard context.over(job).may(.operator) else { return try SelfService.run(job, context) }
+    let input = PayloadInput(schema: job.payloadSchema, context)
     let options = [
       Field.priority(job.priority),
       Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line."),
@@ -19,7 +19,7 @@ enum JobForms {
     let target = JobRow.target
     let folded =
       options.map { $0.under("Priority, labels and hosts") } + target.map { $0.field(job) }
-    var form = Form("Run \(job.name)", input.fields + force + folded, visit, back: job.link)
+    var form = Form("Run \(job.name)", input.fields + force + folded, context, back: job.link)
     form.about = .line(.excerpt(job.description, bytes: 1_000), job.target?.html, input.link)
     /// The plan does not depend on the payload, which may still be incomplete.
     @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
@@ -48,71 +48,73 @@ enum JobForms {
       .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
       .flag("force", if: shown.force)
-    try await form.tryOut(visit) {
-      try await visit.preview(PreviewRunRequest(request: planned($0)))
+    try await form.tryOut(context) {
+      try await context.preview(PreviewRunRequest(request: planned($0)))
     }
     return form.submits("Run") { values in
-      let execution: Execution = try await visit.write(
+      let execution: Execution = try await context.write(
         Methods.JobService.executeJob, request(values))
       return .done(execution.disposition.notice, at: .execution(execution.id))
     }
   }
 
-  static func rename(_ visit: RequestContext) async throws -> Form {
+  static func rename(_ context: RequestContext) async throws -> Form {
     // A repeated submission would no longer find the job.
-    if visit.purpose == .view { _ = try await visit.job() }
-    let fields = [Field("new_name", "New name", .text, visit.name).required]
-    var form = Form("Rename \(visit.name)", fields, visit, back: .job(visit.name))
+    if context.purpose == .view { _ = try await context.job() }
+    let fields = [Field("new_name", "New name", .text, context.name).required]
+    var form = Form("Rename \(context.name)", fields, context, back: .job(context.name))
     form.about = """
       The job keeps its schedules, versions and executions, and the flows that run it are updated. \
       Your own scripts and programs must use the new name.
       """
     let name = form.values.text("new_name")
-    form.command = CLICommand("job rename", visit.name, name)
+    form.command = CLICommand("job rename", context.name, name)
     return form.submits("Rename") { _ in
-      guard name != visit.name else { return .done("No changes to save.", at: .job(name)) }
-      try await visit.perform(
-        Methods.JobService.renameJob, RenameJobRequest(job: visit.name, newName: name))
-      return .done("Renamed \(visit.name) to \(name).", at: .job(name))
+      guard name != context.name else { return .done("No changes to save.", at: .job(name)) }
+      try await context.perform(
+        Methods.JobService.renameJob, RenameJobRequest(job: context.name, newName: name))
+      return .done("Renamed \(context.name) to \(name).", at: .job(name))
     }
   }
 
-  static func enable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Enable \(visit.name)", [], visit, back: .job(visit.name))
+  static func enable(_ context: RequestContext) async throws -> Form {
+    var form = Form("Enable \(context.name)", [], context, back: .job(context.name))
     form.about = "The job's schedules become active again, and its waiting executions start."
-    form.command = CLICommand("job enable", visit.name)
-    try await form.plan(AffectedWork.resume, by: "job", visit)
-    return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
-      try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: visit.name))
+    form.command = CLICommand("job enable", context.name)
+    try await form.plan(AffectedWork.resume, by: "job", context)
+    return form.submits("Enable", done: "Enabled \(context.name).") { _ in
+      try await context.perform(Methods.JobService.enableJob, EnableJobRequest(job: context.name))
     }
   }
 
-  static func disable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Disable \(visit.name)", [.note, .permanent], visit, back: .job(visit.name))
+  static func disable(_ context: RequestContext) async throws -> Form {
+    var form = Form(
+      "Disable \(context.name)", [.note, .permanent], context, back: .job(context.name))
     form.about =
       """
       No executions start until the job is enabled again. Waiting executions stay queued, and \
       running executions continue.
       """
-    form.command = CLICommand("job disable", visit.name).stopOptions(form.values)
-    try await form.plan(AffectedWork.stop, by: "job", visit)
-    return form.submits("Disable", done: "Disabled \(visit.name).") { values in
-      try await visit.perform(
+    form.command = CLICommand("job disable", context.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.stop, by: "job", context)
+    return form.submits("Disable", done: "Disabled \(context.name).") { values in
+      try await context.perform(
         Methods.JobService.disableJob,
-        DisableJobRequest(job: visit.name, note: values.text("note"), permanent: values.isPermanent)
+        DisableJobRequest(
+          job: context.name, note: values.text("note"), permanent: values.isPermanent)
       )
     }
   }
 
-  static func delete(_ visit: RequestContext) async throws -> Form {
-    let job = try await visit.job()
+  static func delete(_ context: RequestContext) async throws -> Form {
+    let job = try await context.job()
     let choices = [
       ("REFUSE", "Do not delete the job"), ("CANCEL", "Cancel them"),
       ("ORPHAN", "Let them finish"),
     ]
     let live = Field(
       "live_executions", "If executions are waiting or running", .choice(choices), "REFUSE")
-    var form = Form("Delete \(job.name)", [live], visit, back: job.link)
+    var form = Form("Delete \(job.name)", [live], context, back: job.link)
     let broken = Warning(removing: job.name, usedBy: job.usedBy).map { " Note that \($0.message)." }
     form.about = """
       The job and its schedules are deleted permanently. It has \(job.count("RUNNING").grouped) \
@@ -121,9 +123,9 @@ enum JobForms {
     (form.destroys, form.version) = (true, job.version)
     form.command = CLICommand("job delete", job.name)
       .option("live", form.values.changed.isEmpty ? "" : form["live_executions"].lowercased())
-    try await form.plan([.scheduled("will not take place")], by: "job", visit)
+    try await form.plan([.scheduled("will not take place")], by: "job", context)
     return form.submits("Delete") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.JobService.deleteJob,
         DeleteJobRequest(
           job: job.name, liveExecutions: values.choice("live_executions"),

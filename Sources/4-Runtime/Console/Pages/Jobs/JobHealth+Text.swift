@@ -58,32 +58,33 @@ extension JobHealth {
   /// Returns the buttons that address the problem.
   ///
   /// - Parameter execution: the execution that the health refers to, if it is still stored.
-  func actions(_ job: JobSummary, _ execution: Execution?, _ visit: RequestContext) -> HTML {
-    if isStop { return resumeButton(job, visit) }
-    let rights = job.rights(visit)
+  func actions(_ job: JobSummary, _ execution: Execution?, _ context: RequestContext) -> HTML {
+    if isStop { return resumeButton(job, context) }
+    let rights = job.rights(context)
     guard let execution, !execution.state.hasEnded else {
       return job.disabled ? "" : rights.button("Run…", job.link / "run")
     }
     // A cancellation would have to wait for the unresponsive worker or the failing launcher.
     if reason == .workerLost || reason == .stopFailed {
-      return AbandonForm.button(execution, visit)
+      return AbandonForm.button(execution, context)
     }
-    guard execution.state == .running else { return WaitRemedy.button(execution, visit) }
+    guard execution.state == .running else { return WaitRemedy.button(execution, context) }
     return execution.cancelling
       ? "" : rights.formButton("Cancel…", .execution(execution.id) / "cancel")
   }
 
-  func resumeButton(_ job: JobSummary, _ visit: RequestContext) -> HTML {
-    let (rights, schedule) = (job.rights(visit), Link.schedule(job.name, subject))
+  func resumeButton(_ job: JobSummary, _ context: RequestContext) -> HTML {
+    let (rights, schedule) = (job.rights(context), Link.schedule(job.name, subject))
     return switch detail {
     case "JOB_DISABLED", "IMPORT": rights.formButton("Enable…", job.link / "enable")
     case "SCHEDULE_DISABLED": rights.button("Edit schedule…", schedule / "edit")
     case "MODULE_DISABLED":
-      visit.over(module: subject).formButton("Enable module…", Link.module(subject) / "enable")
+      context.over(module: subject).formButton("Enable module…", Link.module(subject) / "enable")
     case "QUEUE_PAUSED":
-      visit.over(queue: subject).formButton("Resume queue…", Link.queue(subject) / "resume")
-    case "HOST_DRAINED": visit.overCluster.formButton("Resume host…", Link.host(subject) / "resume")
-    case "FROZEN": visit.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
+      context.over(queue: subject).formButton("Resume queue…", Link.queue(subject) / "resume")
+    case "HOST_DRAINED":
+      context.overCluster.formButton("Resume host…", Link.host(subject) / "resume")
+    case "FROZEN": context.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
     default: rights.post("Resume schedule", schedule / "resume")
     }
   }

@@ -7,7 +7,7 @@ enum JobLayout {
     "placement.required": "Any host", "notify.to": "No one", "secrets": "None",
   ]
 
-  static func fields(_ job: Job, isNew: Bool, asFlow: Bool = false, _ visit: RequestContext)
+  static func fields(_ job: Job, isNew: Bool, asFlow: Bool = false, _ context: RequestContext)
     async throws -> [Field]
   {
     var rest = JobEditor.fields(job)
@@ -18,7 +18,7 @@ enum JobLayout {
       "name", "Name", .text, job.name,
       hint: "Use letters, digits, dots, dashes and underscores.")
     var first = isNew ? [name.required] : []
-    var folded = visit.overCluster.may(.admin) ? NewSecret.fields : []
+    var folded = context.overCluster.may(.admin) ? NewSecret.fields : []
     if !job.module.isEmpty || !job.handler.isEmpty { first += take("module") }
     if !job.handler.isEmpty {
       first += take("handler")
@@ -32,7 +32,7 @@ enum JobLayout {
       folded += take("command").map { $0.under("A command instead of steps") }
     }
     rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
-    let offers = visit.showsFields ? try await offers(visit) : [:]
+    let offers = context.showsFields ? try await offers(context) : [:]
     return (first + rest).map { field in
       var field = field
       field.offers = offers[field.name] ?? Suggestions()
@@ -42,20 +42,20 @@ enum JobLayout {
     }
   }
 
-  private static func offers(_ visit: RequestContext) async throws -> [String: Suggestions] {
+  private static func offers(_ context: RequestContext) async throws -> [String: Suggestions] {
     let size = UInt32(Suggestions.maxCount)
     var all: [String: Suggestions] = [:]
-    if let list: ListWorkersResponse = try await visit.readIfServed(
+    if let list: ListWorkersResponse = try await context.readIfServed(
       Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size))
     {
       let places = Suggestions(items: places(of: list.workers), isCut: !list.nextPageToken.isEmpty)
       (all["placement.required"], all["placement.preferred"]) = (places, places)
     }
-    if let list: ListModulesResponse = try await visit.readIfServed(
+    if let list: ListModulesResponse = try await context.readIfServed(
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: 100))
     {
       let usable = list.modules.filter {
-        $0.state == .enabled && visit.over(module: $0.name, queue: nil, name: nil).may(.operator)
+        $0.state == .enabled && context.over(module: $0.name, queue: nil, name: nil).may(.operator)
       }
       let handlers = usable.flatMap { module in
         (module.handlers.map(\.path) + module.listeners.map(\.handler)).sorted()
@@ -64,31 +64,31 @@ enum JobLayout {
       all["module"] = Suggestions(usable.map(\.name), isCut: !list.nextPageToken.isEmpty)
       all["handler"] = Suggestions(items: handlers)
     }
-    if let list: SummarizeJobsResponse = try await visit.readIfServed(
+    if let list: SummarizeJobsResponse = try await context.readIfServed(
       Methods.JobService.summarizeJobs, SummarizeJobsRequest(pageSize: size))
     {
       all["steps"] = Suggestions(list.jobs.map(\.name), isCut: list.total > list.jobs.count)
     }
-    if let list: ListQueuesResponse = try await visit.readIfServed(
+    if let list: ListQueuesResponse = try await context.readIfServed(
       Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))
     {
       all["queue"] = Suggestions(list.queues.map(\.name), isCut: !list.nextPageToken.isEmpty)
     }
-    if let list: ListNoticeChannelsResponse = try await visit.readIfServed(
+    if let list: ListNoticeChannelsResponse = try await context.readIfServed(
       Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: size))
     {
       all["notify.to"] = Suggestions(
         list.channels.map(\.name), separator: ", ", isCut: !list.nextPageToken.isEmpty)
     }
-    if let list: ListPoolsResponse = try await visit.readIfServed(
+    if let list: ListPoolsResponse = try await context.readIfServed(
       Methods.QueueService.listPools, ListPoolsRequest(pageSize: size))
     {
       all["pools"] = Suggestions(
         list.pools.map(\.name), separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
     // A denied call would be recorded in the audit log.
-    if visit.overCluster.may(.admin),
-      let list: ListSecretsResponse = try await visit.readIfServed(
+    if context.overCluster.may(.admin),
+      let list: ListSecretsResponse = try await context.readIfServed(
         Methods.SecretService.listSecrets, ListSecretsRequest(pageSize: size))
     {
       let items = list.secrets.filter { !$0.noJobs }.flatMap { secret in

@@ -16,19 +16,19 @@ extension RequestContext {
 
 /// `/jobs/NAME`: a job's health, triggers, executions and definition.
 enum JobPages {
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let job = try await visit.job()
-    let (scope, rights) = (FilterText.term("job", job.name), visit.over(job))
-    let summaries: SummarizeJobsResponse = try await visit.read(
+  static func one(_ context: RequestContext) async throws -> Page {
+    let job = try await context.job()
+    let (scope, rights) = (FilterText.term("job", job.name), context.over(job))
+    let summaries: SummarizeJobsResponse = try await context.read(
       Methods.JobService.summarizeJobs,
       SummarizeJobsRequest(
         filter: FilterText.term("name", job.name), module: job.module, compareDurations: true))
     let summary =
       summaries.jobs.first
       ?? JobSummary(name: job.name, running: job.count("RUNNING"), waiting: job.count("WAITING"))
-    let days: ListJobDaysResponse = try await visit.read(
+    let days: ListJobDaysResponse = try await context.read(
       Methods.JobService.listJobDays, ListJobDaysRequest(job: job.name))
-    let stored: ListExecutionsResponse = try await visit.read(
+    let stored: ListExecutionsResponse = try await context.read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(pageSize: 24, filter: scope, omitParts: true))
     let recent = Array(stored.executions.prefix(10))
@@ -49,45 +49,45 @@ enum JobPages {
       job.name,
       [
         .heading(.text(job.name), about: about, actions: actions),
-        try await alerts(job, summary, visit),
-        try await IncidentPages.callouts(job: job.name, visit),
-        visit.callouts(job.codedWarnings), statistics(job, summary),
-        try await StepGrid.section(job, runs: recent, visit),
+        try await alerts(job, summary, context),
+        try await IncidentPages.callouts(job: job.name, context),
+        context.callouts(job.codedWarnings), statistics(job, summary),
+        try await StepGrid.section(job, runs: recent, context),
         .section("Command", job.commandBlock), StepsSection.html(job),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: scope)),
-          ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
+          ExecutionsPage.table(recent, within: scope, showsJob: false, context).html(
             ifEmpty: job.lastExecution.isEmpty
               ? "This job has not run yet."
               : "This job has run, but its executions have expired or were deleted."
           )),
-        try await schedules(job, summary, visit),
+        try await schedules(job, summary, context),
         .columns(
           DurationCharts.runs(summary.runs, stored: stored.executions.map(\.id)),
-          DurationCharts.days(days.days, scope: scope, visit)),
+          DurationCharts.days(days.days, scope: scope, context)),
         OutcomeChart.isUniform(days.days)
-          ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, visit),
-        .section("Definition", job.definition(visit)),
+          ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, context),
+        .section("Definition", job.definition(context)),
         .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
         .fold("Payload schema", Payload(Passwords().hiding(in: job.payloadSchema)).html()),
       ])
   }
 
-  private static func alerts(_ job: Job, _ summary: JobSummary, _ visit: RequestContext)
+  private static func alerts(_ job: Job, _ summary: JobSummary, _ context: RequestContext)
     async throws -> HTML
   {
     var callouts = HTML()
     if !job.isEnabled {
       callouts += .callout(
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
-        actions: visit.over(job).formButton("Enable…", job.link / "enable")
-          + visit.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
+        actions: context.over(job).formButton("Enable…", job.link / "enable")
+          + context.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
     }
     if let slowdown = summary.slowdown {
       callouts += .callout(.warning, "<b>This job has become much slower.</b> \(slowdown)")
     }
     guard let health = job.health, health.isUnhealthy else { return callouts }
-    let execution = try await visit.executionIfStored(health.execution)
+    let execution = try await context.executionIfStored(health.execution)
     // The heading already has Run, and the callout above has Enable.
     let hasActions = job.isEnabled && (execution?.state.hasEnded == false || health.isStop)
     callouts += .callout(
@@ -96,10 +96,10 @@ enum JobPages {
         headline(health.state, since: health.sinceTime),
         health.explanation(
           .line(health.details(of: execution), execution.map { .execution($0.id) }))),
-      actions: hasActions ? health.actions(summary, execution, visit) : "")
+      actions: hasActions ? health.actions(summary, execution, context) : "")
     // The health describes only the most urgent problem.
     guard health.state != .failing, let since = summary.failingSince else { return callouts }
-    let last = try await visit.executionIfStored(job.lastFailure?.execution)
+    let last = try await context.executionIfStored(job.lastFailure?.execution)
     return callouts + .callout(.failed, .line(headline(.failing, since: since), last?.why))
   }
 
@@ -107,16 +107,16 @@ enum JobPages {
     "<b>\(DisplayName.of(state.word))\(if: since != nil, " since \(HTML.time(since))")</b>"
   }
 
-  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: RequestContext)
+  private static func schedules(_ job: Job, _ summary: JobSummary, _ context: RequestContext)
     async throws
     -> HTML
   {
-    let list: ListSchedulesResponse = try await visit.read(
+    let list: ListSchedulesResponse = try await context.read(
       Methods.ScheduleService.listSchedules, ListSchedulesRequest(pageSize: 10, job: job.name))
     let all = Link.schedules.with("filter", FilterText.term("job", job.name))
     let more = HTML.line(
       list.nextPageToken.isEmpty ? nil : .link("View all", all),
-      visit.over(job).button(
+      context.over(job).button(
         "Add schedule…", (Link.schedules / "-" / "new").with("job", job.name)))
     let otherwise: HTML =
       !summary.events.isEmpty
@@ -126,7 +126,7 @@ enum JobPages {
     return .section(
       "Schedules", aside: more,
       SchedulesPage.table(
-        list.schedules.map { $0.forJob(isDisabled: !job.isEnabled) }, visit.over(job)
+        list.schedules.map { $0.forJob(isDisabled: !job.isEnabled) }, context.over(job)
       ).html(ifEmpty: otherwise))
   }
 

@@ -47,8 +47,8 @@ extension JobSummary {
       ? "" : .link(deadLetters.of("unacknowledged failure"), .executions(where: deadLetterFilter))
   }
 
-  func rights(_ visit: RequestContext) -> RequestContext {
-    visit.over(module: module, queue: queue, name: name)
+  func rights(_ context: RequestContext) -> RequestContext {
+    context.over(module: module, queue: queue, name: name)
   }
 }
 
@@ -71,8 +71,8 @@ struct SummaryPager {
   private let here: Link
   private let number: UInt32
 
-  init(_ visit: RequestContext) {
-    (here, number) = (visit.here, UInt32(max(1, UInt16(visit.input["page"]) ?? 1)))
+  init(_ context: RequestContext) {
+    (here, number) = (context.here, UInt32(max(1, UInt16(context.input["page"]) ?? 1)))
   }
 
   var skip: UInt32 { (number - 1) * Listing.pageSize }

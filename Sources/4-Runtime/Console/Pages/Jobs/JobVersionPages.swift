@@ -4,12 +4,12 @@ import Units
 
 /// `/jobs/NAME/versions`: who changed what in a job, and the form that restores a version.
 enum JobVersionPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    let job = try await visit.job()
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    let job = try await context.job()
+    var listing = Listing(context, searching: "name")
     let page: ListJobVersionsResponse = try await listing.read(
       Methods.JobService.listJobVersions,
-      ListJobVersionsRequest(job: job.name, pageSize: 20, pageToken: listing.pageToken), visit)
+      ListJobVersionsRequest(job: job.name, pageSize: 20, pageToken: listing.pageToken), context)
     var table = Table(
       "versions",
       [.init("Version", .named), "When", .init("By", .named), .init("Changes", .wide), .actions])
@@ -20,7 +20,7 @@ enum JobVersionPages {
       let action: HTML =
         revision.version == job.version
         ? .muted("current")
-        : visit.over(job).button("Roll back…", (job.link / "rollback").with("to", number))
+        : context.over(job).button("Roll back…", (job.link / "rollback").with("to", number))
       table.add(
         number,
         [
@@ -40,9 +40,9 @@ enum JobVersionPages {
       ])
   }
 
-  static func rollBack(_ visit: RequestContext) async throws -> Form {
-    let job = try await visit.job()
-    let page: ListJobVersionsResponse = try await visit.read(
+  static func rollBack(_ context: RequestContext) async throws -> Form {
+    let job = try await context.job()
+    let page: ListJobVersionsResponse = try await context.read(
       Methods.JobService.listJobVersions, ListJobVersionsRequest(job: job.name, pageSize: 200))
     let choices = page.versions.filter { $0.version != job.version }.map {
       (
@@ -52,7 +52,7 @@ enum JobVersionPages {
       )
     }
     let target = Field("to", "Version", .choice(choices), choices.first?.value ?? "")
-    var form = Form("Roll back \(job.name)", [target.pinned], visit, back: job.link / "versions")
+    var form = Form("Roll back \(job.name)", [target.pinned], context, back: job.link / "versions")
     form.about = """
       The current version is \(job.version). The earlier definition and schedules are restored as a new \
       version. What was paused or disabled by hand stays so.
@@ -61,12 +61,12 @@ enum JobVersionPages {
     form.version = job.version
     form.command = CLICommand("job rollback", job.name).option("to", form["to"])
     let request = RollbackJobRequest(job: job.name, version: UInt64(form["to"]) ?? 0)
-    try await form.tryOut(visit) { _ in
+    try await form.tryOut(context) { _ in
       var dryRun = request
       dryRun.validateOnly = true
-      try await visit.perform(Methods.JobService.rollbackJob, dryRun)
-      let current = try await definition(job.version, of: job, visit)
-      let old = try await definition(request.version, of: job, visit)
+      try await context.perform(Methods.JobService.rollbackJob, dryRun)
+      let current = try await definition(job.version, of: job, context)
+      let old = try await definition(request.version, of: job, context)
       let rollback = old.rollback(from: current)
       let changes = rollback.changes.map { Masker().mask($0) }
       return .warnings(rollback.warnings)
@@ -75,15 +75,15 @@ enum JobVersionPages {
     return form.submits("Roll back", done: "Rolled back \(job.name).") { values in
       var request = request
       request.expectedVersion = values.version
-      try await visit.perform(Methods.JobService.rollbackJob, request)
+      try await context.perform(Methods.JobService.rollbackJob, request)
     }
   }
 
-  private static func definition(_ version: UInt64, of job: Job, _ visit: RequestContext)
+  private static func definition(_ version: UInt64, of job: Job, _ context: RequestContext)
     async throws
     -> JobRevision
   {
-    try await visit.read(
+    try await context.read(
       Methods.JobService.getJobVersion, GetJobVersionRequest(job: job.name, version: version))
   }
 

@@ -12,27 +12,28 @@ enum JobsPage {
     ("stale", "Stale"), ("disabled", "Disabled"),
   ]
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let search = TypedSearch(visit.input["filter"], fields: filterFields)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let search = TypedSearch(context.input["filter"], fields: filterFields)
     var listing = Listing(
-      visit, at: visit.here, typed: search.isFilter ? search.filter() : "", within: [], problem: nil
+      context, at: context.here, typed: search.isFilter ? search.filter() : "", within: [],
+      problem: nil
     )
-    let (pager, only) = (SummaryPager(visit), visit.input["only"].lowercased())
-    let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
+    let (pager, only) = (SummaryPager(context), context.input["only"].lowercased())
+    let order = context.input["order"].isEmpty ? "name" : context.input["order"]
     let list: SummarizeJobsResponse = try await listing.read(
       Methods.JobService.summarizeJobs,
       SummarizeJobsRequest(
         pageSize: Listing.pageSize, skip: pager.skip, filter: listing.filter,
-        orderBy: order, module: visit.module,
+        orderBy: order, module: context.module,
         words: search.isFilter ? "" : search.words.joined(separator: " "),
-        only: only.uppercased(), compareDurations: true), visit)
-    var table = try await table(list.jobs, isOfFailing: only == "failing", visit)
-    table.order = (order, visit.here)
+        only: only.uppercased(), compareDurations: true), context)
+    var table = try await table(list.jobs, isOfFailing: only == "failing", context)
+    table.order = (order, context.here)
     let tabs = views.map { key, title -> (HTML, Link, Bool) in
       let count =
         listing.isRefused ? "" : list.count(key.isEmpty ? "JOBS" : key.uppercased()).grouped
       return (
-        "\(title) \(HTML.muted(.text(count)))", visit.here.with("page", "").with("only", key),
+        "\(title) \(HTML.muted(.text(count)))", context.here.with("page", "").with("only", key),
         key == only
       )
     }
@@ -42,17 +43,17 @@ enum JobsPage {
         .heading(
           "Jobs",
           actions: [
-            visit.button("New job…", .jobs / "-" / "new", isMain: true),
-            visit.button("New flow…", .jobs / "-" / "new-flow"),
+            context.button("New job…", .jobs / "-" / "new", isMain: true),
+            context.button("New flow…", .jobs / "-" / "new-flow"),
           ]),
         .tabs("Views", tabs),
         listing.box(example: #"Search, or filter: queue = "backups""#),
-        list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, visit)),
+        list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, context)),
         pager.html(shown: list.jobs.count, of: list.total),
       ])
   }
 
-  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: RequestContext)
+  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ context: RequestContext)
     async throws
     -> Table
   {
@@ -72,13 +73,14 @@ enum JobsPage {
     table.ticks(
       name: TickedJobs.parameter,
       actions: TickedJobs.allCases.map { ($0.title + "…", .jobs / "-" / $0.rawValue) },
-      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
+      kept: [Parameters.Pair(name: Form.backName, value: context.here.text)])
     for job in jobs {
-      let rights = job.rights(visit)
+      let rights = job.rights(context)
       table.add(
         job.name,
         [
-          try await title(job, visit), visit.module.isEmpty ? .text(job.module) : "", job.triggers,
+          try await title(job, context), context.module.isEmpty ? .text(job.module) : "",
+          job.triggers,
           RunBars.html(job.runs), .duration(job.usualDuration),
           .time(isOfFailing ? job.failingSince : job.lastRunTime),
           .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
@@ -92,7 +94,7 @@ enum JobsPage {
 
   /// Returns the job's name and health. The line below shows why the job is disabled or unhealthy,
   /// or else its description.
-  private static func title(_ job: JobSummary, _ visit: RequestContext) async throws -> HTML {
+  private static func title(_ job: JobSummary, _ context: RequestContext) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
     if let slowdown = job.slowdown {
       parts.append(Badge.html("Slower", .warning))
@@ -109,7 +111,7 @@ enum JobsPage {
     }
     if job.disabled {
       parts.append(Badge.html(state: "DISABLED"))
-      let whole: Job? = try await visit.readIfServed(
+      let whole: Job? = try await context.readIfServed(
         Methods.JobService.getJob, GetJobRequest(job: job.name))
       if let pause = whole?.disabled { about = "Disabled \(HTML.author(of: pause, bytes: 160))" }
     }
@@ -117,15 +119,15 @@ enum JobsPage {
   }
 
   private static func nothing(
-    _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ visit: RequestContext
+    _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ context: RequestContext
   ) -> HTML {
     if listing.isRefused || list.total > 0 { return listing.nothing("job", otherwise: "") }
-    let subject = visit.module.isEmpty ? "No jobs" : "No jobs in module \(visit.module)"
+    let subject = context.module.isEmpty ? "No jobs" : "No jobs in module \(context.module)"
     if list.count("JOBS") > 0 {
       return "\(subject)\(listing.typed.isEmpty ? "" : " that match") are \(only)."
     }
     if !listing.typed.isEmpty { return "\(subject) match. \(HTML.link("Show all", .jobs))" }
-    if !visit.module.isEmpty { return "Module \(visit.module) has no jobs." }
+    if !context.module.isEmpty { return "Module \(context.module) has no jobs." }
     return "No jobs yet. Create a job, or \(HTML.link("upload a module", .modules))."
   }
 }

@@ -37,12 +37,12 @@ struct NewSecret: Sendable {
 
   /// Validates the secret. A name that already exists is left for `create` to report, because only
   /// `create` can recognize a resubmitted form.
-  func check(_ visit: RequestContext) async throws {
+  func check(_ context: RequestContext) async throws {
     var unbound = secret
     // An invalid module is reported by the validation of the job.
     unbound.modules = []
     do {
-      let _: Secret = try await visit.node.write(
+      let _: Secret = try await context.node.write(
         Methods.SecretService.createSecret, CreateSecretRequest(secret: unbound, validateOnly: true)
       )
     } catch let problem as HTTPProblem {
@@ -50,9 +50,9 @@ struct NewSecret: Sendable {
     }
   }
 
-  func create(_ visit: RequestContext) async throws -> Secret {
+  func create(_ context: RequestContext) async throws -> Secret {
     do {
-      return try await visit.write(
+      return try await context.write(
         Methods.SecretService.createSecret, CreateSecretRequest(secret: secret))
     } catch let problem as HTTPProblem {
       throw Self.placed(problem)

@@ -35,9 +35,9 @@ struct PortableJob: Sendable {
     }
   }
 
-  init(_ visit: RequestContext) async throws {
-    let job = try await visit.job()
-    let list: ListSchedulesResponse = try await visit.read(
+  init(_ context: RequestContext) async throws {
+    let job = try await context.job()
+    let list: ListSchedulesResponse = try await context.read(
       Methods.ScheduleService.listSchedules,
       ListSchedulesRequest(pageSize: Self.maxSchedules, job: job.name))
     guard list.nextPageToken.isEmpty else {
@@ -51,8 +51,8 @@ struct PortableJob: Sendable {
     self.init(job, list.schedules)
   }
 
-  static func export(_ visit: RequestContext) async throws -> Response {
-    let source = try await PortableJob(visit)
+  static func export(_ context: RequestContext) async throws -> Response {
+    let source = try await PortableJob(context)
     return .download(source.job.name + ".json", Bytes(try source.file().utf8))
   }
 

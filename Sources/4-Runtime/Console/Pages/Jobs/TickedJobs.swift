@@ -23,17 +23,17 @@ enum TickedJobs: String, CaseIterable {
     }
   }
 
-  func form(_ visit: RequestContext) async throws -> Form {
-    let names = visit.input.ticked(TickedJobs.parameter)
+  func form(_ context: RequestContext) async throws -> Form {
+    let names = context.input.ticked(TickedJobs.parameter)
     guard (1...Int(Listing.pageSize)).contains(names.count) else {
-      var form = Form("Selected jobs", [], visit, back: .jobs)
+      var form = Form("Selected jobs", [], context, back: .jobs)
       form.about =
         "Select between 1 and \(Listing.pageSize) jobs in the list. You selected \(names.count)."
       return form
     }
     var (table, fit) = (Table("ticked", ["Job", .init("Result", .wide)]), [String]())
-    for name in names where visit.purpose != .submit {
-      let obstacle = try await obstacle(name, visit)
+    for name in names where context.purpose != .submit {
+      let obstacle = try await obstacle(name, context)
       if obstacle == nil { fit.append(name) }
       table.add(
         name,
@@ -45,31 +45,31 @@ enum TickedJobs: String, CaseIterable {
     // The action applies to exactly the jobs that the form listed, even if other jobs have become
     // eligible since.
     let promised = Field.hidden("jobs", fit.joined(separator: " "))
-    if visit.purpose != .view {
-      let sent = visit.input["jobs"].split(separator: " ")
+    if context.purpose != .view {
+      let sent = context.input["jobs"].split(separator: " ")
       fit = names.filter { sent.contains($0[...]) }
     }
     let count = (fit.count == names.count ? "" : "\(fit.count) of ") + names.count.of("job")
     var form = Form(
-      "\(title) \(count)", self == .disable ? [promised, .note, .permanent] : [promised], visit,
+      "\(title) \(count)", self == .disable ? [promised, .note, .permanent] : [promised], context,
       back: .jobs)
     (form.about, form.preview) = (about, table.html)
     guard !fit.isEmpty else { return form }
     return form.submits("\(title) \(fit.count.of("job"))") { [fit] values in
-      try await perform(on: fit, values, visit)
+      try await perform(on: fit, values, context)
     }
   }
 
   /// Returns the reason why the job is skipped, or nil if the action applies to it.
-  private func obstacle(_ name: String, _ visit: RequestContext) async throws -> String? {
+  private func obstacle(_ name: String, _ context: RequestContext) async throws -> String? {
     do {
-      let job: Job = try await visit.read(Methods.JobService.getJob, GetJobRequest(job: name))
-      guard visit.over(job).may(.operator) else { return "your role does not cover this job" }
+      let job: Job = try await context.read(Methods.JobService.getJob, GetJobRequest(job: name))
+      guard context.over(job).may(.operator) else { return "your role does not cover this job" }
       if job.isEnabled == (self == .enable) {
         return job.isEnabled ? "the job is already enabled" : "the job is disabled"
       }
       if self == .run, !job.payloadSchema.isEmpty {
-        try await visit.perform(
+        try await context.perform(
           Methods.JobService.executeJob, ExecuteJobRequest(job: name, validateOnly: true))
       }
       return nil
@@ -80,7 +80,7 @@ enum TickedJobs: String, CaseIterable {
 
   /// Applies the action to each job. A rejection for one job does not stop the others. A lost
   /// response does, and the user can then submit the same form again.
-  private func perform(on names: [String], _ values: FormValues, _ visit: RequestContext)
+  private func perform(on names: [String], _ values: FormValues, _ context: RequestContext)
     async throws
     -> Form.Outcome
   {
@@ -89,11 +89,11 @@ enum TickedJobs: String, CaseIterable {
       do {
         switch self {
         case .run:
-          try await visit.perform(Methods.JobService.executeJob, ExecuteJobRequest(job: name))
+          try await context.perform(Methods.JobService.executeJob, ExecuteJobRequest(job: name))
         case .enable:
-          try await visit.perform(Methods.JobService.enableJob, EnableJobRequest(job: name))
+          try await context.perform(Methods.JobService.enableJob, EnableJobRequest(job: name))
         case .disable:
-          try await visit.perform(
+          try await context.perform(
             Methods.JobService.disableJob,
             DisableJobRequest(job: name, note: values.text("note"), permanent: values.isPermanent))
         }
@@ -105,7 +105,7 @@ enum TickedJobs: String, CaseIterable {
     }
     if refused.isEmpty { return .done("\(done.of("job")) \(participle).", at: .jobs) }
     let title = "\(done) of \(names.count.of("job")) \(participle)"
-    let heading = HTML.heading(.text(title), actions: [visit.button("Jobs", .jobs, for: .viewer)])
+    let heading = HTML.heading(.text(title), actions: [context.button("Jobs", .jobs, for: .viewer)])
     return .show(Page(title, refresh: 0, [heading, .section("Failed", refused.html)]))
   }
 

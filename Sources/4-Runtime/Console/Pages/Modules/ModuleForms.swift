@@ -2,44 +2,44 @@ import Messages
 
 /// Actions on a module.
 enum ModuleForms {
-  static func enable(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Enable module \(visit.name)", [], visit, back: .module(visit.name))
+  static func enable(_ context: RequestContext) async throws -> Form {
+    var form = Form("Enable module \(context.name)", [], context, back: .module(context.name))
     form.about = """
       The module's jobs, schedules and listeners return to the state they had before it was \
       disabled.
       """
-    form.command = CLICommand("module enable", visit.name)
-    try await form.plan([.waiting(AffectedWork.unblocked)], by: "module", visit)
-    return form.submits("Enable", done: "Enabled \(visit.name).") { _ in
-      try await visit.perform(
-        Methods.ModuleService.enableModule, EnableModuleRequest(module: visit.name))
+    form.command = CLICommand("module enable", context.name)
+    try await form.plan([.waiting(AffectedWork.unblocked)], by: "module", context)
+    return form.submits("Enable", done: "Enabled \(context.name).") { _ in
+      try await context.perform(
+        Methods.ModuleService.enableModule, EnableModuleRequest(module: context.name))
     }
   }
 
-  static func disable(_ visit: RequestContext) async throws -> Form {
+  static func disable(_ context: RequestContext) async throws -> Form {
     var form = Form(
-      "Disable module \(visit.name)", [.note, .permanent], visit, back: .module(visit.name))
+      "Disable module \(context.name)", [.note, .permanent], context, back: .module(context.name))
     form.about =
       """
       The module's jobs stop starting. Running executions continue, and waiting executions stay \
       queued until the module is enabled again.
       """
-    form.command = CLICommand("module disable", visit.name).stopOptions(form.values)
-    try await form.plan(AffectedWork.stop, by: "module", visit)
-    return form.submits("Disable", done: "Disabled \(visit.name).") { values in
-      try await visit.perform(
+    form.command = CLICommand("module disable", context.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.stop, by: "module", context)
+    return form.submits("Disable", done: "Disabled \(context.name).") { values in
+      try await context.perform(
         Methods.ModuleService.disableModule,
         DisableModuleRequest(
-          module: visit.name, note: values.text("note"), permanent: values.isPermanent))
+          module: context.name, note: values.text("note"), permanent: values.isPermanent))
     }
   }
 
-  static func rollBack(_ visit: RequestContext) async throws -> Form {
-    let module = try await visit.module()
+  static func rollBack(_ context: RequestContext) async throws -> Form {
+    let module = try await context.module()
     let versions = module.earlierReleases.map { (value: $0, label: $0) }
     let target = Field(
       "module_version", "Version", .choice(versions), versions.first?.value ?? "")
-    var form = Form("Roll back \(module.name)", [target.pinned], visit, back: module.link)
+    var form = Form("Roll back \(module.name)", [target.pinned], context, back: module.link)
     form.about =
       """
       The current version is \(module.moduleVersion). The earlier manifest and files are \
@@ -48,22 +48,22 @@ enum ModuleForms {
     form.version = module.version
     form.command = CLICommand("module rollback", module.name, form["module_version"])
     let request = RollbackModuleRequest(module: module.name, moduleVersion: form["module_version"])
-    try await form.tryOut(visit) { _ in
+    try await form.tryOut(context) { _ in
       var dryRun = request
       dryRun.validateOnly = true
-      let result: Module = try await visit.write(Methods.ModuleService.rollbackModule, dryRun)
+      let result: Module = try await context.write(Methods.ModuleService.rollbackModule, dryRun)
       return changes(result.changes)
     }
     return form.submits("Roll back", done: "Rolled back \(module.name).") { values in
       var request = request
       request.expectedVersion = values.version
-      try await visit.perform(Methods.ModuleService.rollbackModule, request)
+      try await context.perform(Methods.ModuleService.rollbackModule, request)
     }
   }
 
-  static func delete(_ visit: RequestContext) async throws -> Form {
-    let module = try await visit.module()
-    var form = Form("Delete module \(module.name)", [], visit, back: module.link)
+  static func delete(_ context: RequestContext) async throws -> Form {
+    let module = try await context.module()
+    var form = Form("Delete module \(module.name)", [], context, back: module.link)
     form.about =
       """
       The module is deleted permanently, including its jobs and earlier versions. Its waiting \
@@ -72,9 +72,9 @@ enum ModuleForms {
     (form.destroys, form.version) = (true, module.version)
     form.command = CLICommand("module delete", module.name)
     try await form.plan(
-      [.waiting("will be cancelled"), .scheduled("will not take place")], by: "module", visit)
+      [.waiting("will be cancelled"), .scheduled("will not take place")], by: "module", context)
     return form.submits("Delete") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ModuleService.deleteModule,
         DeleteModuleRequest(module: module.name, expectedVersion: values.version))
       return .done("Deleted \(module.name).", at: .modules)

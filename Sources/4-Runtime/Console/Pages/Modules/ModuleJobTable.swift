@@ -27,14 +27,14 @@ struct ModuleJobTable {
     }
   }
 
-  static func html(_ module: Module, _ visit: RequestContext) async throws -> HTML {
-    let listing = Listing(visit, searching: "name")
-    let list: ListJobsResponse = try await visit.read(
+  static func html(_ module: Module, _ context: RequestContext) async throws -> HTML {
+    let listing = Listing(context, searching: "name")
+    let list: ListJobsResponse = try await context.read(
       Methods.JobService.listJobs,
       ListJobsRequest(pageSize: pageSize, pageToken: listing.pageToken, module: module.name))
     var all = ModuleJobTable(module)
-    try await all.readSchedules(module.name, visit)
-    var rows = list.jobs.map { (name: $0.name, cells: all.cells($0, visit)) }
+    try await all.readSchedules(module.name, context)
+    var rows = list.jobs.map { (name: $0.name, cells: all.cells($0, context)) }
     let isEnabled = module.state == .enabled
     if listing.pageToken.isEmpty, list.nextPageToken.isEmpty {
       for name in Set(all.handlers.keys).union(all.listeners.keys).subtracting(rows.map(\.name)) {
@@ -62,17 +62,17 @@ struct ModuleJobTable {
       : table.html + note + listing.pager(list.nextPageToken)
   }
 
-  private mutating func readSchedules(_ module: String, _ visit: RequestContext) async throws {
+  private mutating func readSchedules(_ module: String, _ context: RequestContext) async throws {
     var request = ListSchedulesRequest(pageSize: 500, filter: FilterText.term("module", module))
     for _ in 0..<Self.maxSchedulePages where !hasAllSchedules {
-      let page: ListSchedulesResponse = try await visit.read(
+      let page: ListSchedulesResponse = try await context.read(
         Methods.ScheduleService.listSchedules, request)
       for schedule in page.schedules { schedules[schedule.job, default: []].append(schedule) }
       (request.pageToken, hasAllSchedules) = (page.nextPageToken, page.nextPageToken.isEmpty)
     }
   }
 
-  private func cells(_ job: Job, _ visit: RequestContext) -> [HTML] {
+  private func cells(_ job: Job, _ context: RequestContext) -> [HTML] {
     let (own, events) = (schedules[job.name] ?? [], listeners[job.name] ?? [])
     var runs = own.prefix(Self.maxShownSchedules).map { schedule -> HTML in
       let isOff = schedule.pause != nil || schedule.enabled == false
@@ -93,7 +93,7 @@ struct ModuleJobTable {
       "\(if: !job.isEnabled, "\(Badge.html(state: "DISABLED")) ")\(HTML(runs, separator: "; "))",
       differences(job),
       events.isEmpty || !job.isEnabled
-        ? "" : visit.over(job).button("Replay…", Link.replay.with("job", job.name)),
+        ? "" : context.over(job).button("Replay…", Link.replay.with("job", job.name)),
     ]
   }
 

@@ -21,11 +21,11 @@ extension RequestContext {
 
 /// `/modules`: the list of modules and the page of each module.
 enum ModulePages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListModulesResponse = try await listing.read(
       Methods.ModuleService.listModules,
-      ListModulesRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListModulesRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     var table = Table(
       "modules",
       [
@@ -52,7 +52,7 @@ enum ModulePages {
       [
         .heading(
           "Modules",
-          actions: [visit.over(module: nil).button("Upload…", ModuleUpload.link, isMain: true)]),
+          actions: [context.over(module: nil).button("Upload…", ModuleUpload.link, isMain: true)]),
         listing.box(example: "Search by name, or filter: enabled = false"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken),
@@ -63,7 +63,7 @@ enum ModulePages {
     let module = try await whole.module()
     let isEnabled = module.state == .enabled
     let jobs = try await ModuleJobTable.html(module, whole)
-    let visit = whole.over(module: module.name)
+    let context = whole.over(module: module.name)
     var history = Table("history", ["Version", "Deployed", .init("Deployed by", .wide), .actions])
     for (index, version) in module.history.enumerated() {
       let isNewest = !module.history[..<index].contains { $0.version == version.version }
@@ -72,20 +72,20 @@ enum ModulePages {
         String(index),
         [
           .excerpt(version.version), .time(version.applyTime), .person(version.author),
-          isNewest ? visit.button("Roll back…", back) : "",
+          isNewest ? context.button("Roll back…", back) : "",
         ])
     }
     let actions =
       isEnabled
       ? [
-        visit.button("Upload new version…", ModuleUpload.link),
-        visit.button("Disable…", module.link / "disable"),
+        context.button("Upload new version…", ModuleUpload.link),
+        context.button("Disable…", module.link / "disable"),
       ]
-      : [visit.button("Delete…", module.link / "delete", for: .admin)]
+      : [context.button("Delete…", module.link / "delete", for: .admin)]
     let standstill = HTML.callout(
       .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
-      actions: visit.formButton("Enable…", module.link / "enable")
-        + visit.permanenceButton(module.disabled, form: module.link / "disable"))
+      actions: context.formButton("Enable…", module.link / "enable")
+        + context.permanenceButton(module.disabled, form: module.link / "disable"))
     return Page(
       "Module \(module.name)", refresh: 5,
       [

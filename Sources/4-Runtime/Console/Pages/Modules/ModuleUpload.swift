@@ -17,7 +17,7 @@ enum ModuleUpload {
   private static let maxBytes = 64 << 20
   private static let maxManifestBytes = 1 << 20
 
-  static func apply(_ visit: RequestContext) async throws -> Form {
+  static func apply(_ context: RequestContext) async throws -> Form {
     let enable = Field("enable", "Enable the module even if it was disabled", .checkbox)
     let archive = Field(
       "archive", "Archive", .file(.modules / "-" / "upload"),
@@ -25,7 +25,7 @@ enum ModuleUpload {
     )
     let name = Field("name", "Name", .text, hint: "Needed only if the manifest has no name.")
     var form = Form(
-      "Upload module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], visit,
+      "Upload module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], context,
       back: .modules)
     form.about =
       """
@@ -41,36 +41,36 @@ enum ModuleUpload {
     // A new module is always enabled, because nobody can have disabled it.
     var isNew = false
     if let name = (try? JSON(parsing: manifest))?["name"]?.text, !name.isEmpty {
-      let known: Module? = try await visit.readIfServed(
+      let known: Module? = try await context.readIfServed(
         Methods.ModuleService.getModule, GetModuleRequest(module: name))
       isNew = known == nil
     }
     let request = ApplyModuleRequest(
       manifest: manifest, bundle: form["bundle"], enable: isNew || form.values.flag("enable"))
-    try await form.tryOut(visit) { _ in
+    try await form.tryOut(context) { _ in
       guard !request.bundle.isEmpty else { return "" }
       var dryRun = request
       dryRun.validateOnly = true
-      let answer = try await send(dryRun, from: source, visit)
+      let answer = try await send(dryRun, from: source, context)
       return """
         <p>Dry run of <b>\(answer.module?.name ?? "") \(answer.module?.moduleVersion ?? "")</b></p>\
-        \(visit.callouts(answer.codedWarnings))\(ModuleForms.changes(answer.changes))
+        \(context.callouts(answer.codedWarnings))\(ModuleForms.changes(answer.changes))
         """
     }
     return form.submits("Apply") { _ in
       guard !request.bundle.isEmpty else {
         throw Failure.field("archive", .fieldInvalid, "choose a file first")
       }
-      let answer = try await send(request, from: source, visit)
+      let answer = try await send(request, from: source, context)
       return .done("Applied.", at: answer.module?.link ?? .modules)
     }
   }
 
   private static func send(
-    _ request: ApplyModuleRequest, from source: ManifestSource?, _ visit: RequestContext
+    _ request: ApplyModuleRequest, from source: ManifestSource?, _ context: RequestContext
   ) async throws -> ApplyModuleResponse {
     do {
-      return try await visit.write(Methods.ModuleService.applyModule, request)
+      return try await context.write(Methods.ModuleService.applyModule, request)
     } catch var problem as HTTPProblem {
       problem.failure = source?.locating(problem.failure) ?? problem.failure
       throw problem
@@ -78,20 +78,20 @@ enum ModuleUpload {
   }
 
   /// Receives an archive. The JSON response has either the values for the form or `error`.
-  static func receive(_ visit: RequestContext, _ request: Request) async throws -> Response {
+  static func receive(_ context: RequestContext, _ request: Request) async throws -> Response {
     var (members, status) = ([JSON.Member](), HTTPResponse.Status.ok)
     do {
       // Check the role first, to avoid reading and unpacking 64 MiB for a user whom the node would
       // reject.
-      guard visit.may(.operator) else {
+      guard context.may(.operator) else {
         throw Failure(
           .permissionDenied, .permissionDenied, "uploading a module requires the operator role")
       }
-      members = try await visit.node.access.withBody(of: request, maximum: maxBytes) { archive in
+      members = try await context.node.access.withBody(of: request, maximum: maxBytes) { archive in
         let pool = NIOThreadPool.singleton
         let manifest = try await pool.runIfActive { try ModuleUpload.manifest(in: archive) }
         let hash = try await pool.runIfActive { ContentHash(of: archive).description }
-        try await upload(archive, hash, visit)
+        try await upload(archive, hash, context)
         return [JSON.Member("bundle", .string(hash)), JSON.Member("manifest", .string(manifest))]
       }
     } catch {
@@ -155,9 +155,10 @@ enum ModuleUpload {
     }
   }
 
-  private static func upload(_ archive: Bytes, _ hash: String, _ visit: RequestContext) async throws
+  private static func upload(_ archive: Bytes, _ hash: String, _ context: RequestContext)
+    async throws
   {
-    let known: Bundle? = try await visit.readIfServed(
+    let known: Bundle? = try await context.readIfServed(
       Methods.ModuleService.getBundle, GetBundleRequest(hash: hash))
     guard known?.complete != true else { return }
     let (first, step) = (min(archive.count, Int(clamping: known?.received ?? 0)), 256 << 10)
@@ -165,9 +166,9 @@ enum ModuleUpload {
       for start in stride(from: first, to: archive.count, by: step) { starts.yield(start) }
       starts.finish()
     }
-    _ = try await visit.node.access.upload(
+    _ = try await context.node.access.upload(
       starts.map { ByteBuffer(bytes: archive[$0...].prefix(step)) },
       as: UploadBundleRequest(hash: hash, size: UInt64(archive.count), offset: UInt64(first)),
-      visit.node.options(isRead: false, within: NodeAccess.uploadTime))
+      context.node.options(isRead: false, within: NodeAccess.uploadTime))
   }
 }

@@ -10,31 +10,31 @@ extension Link {
 enum IncidentPages {
   private static let maxNamedJobs = 5
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    let listing = Listing(visit, searching: "")
-    let list: ListIncidentsResponse = try await visit.read(
+  static func list(_ context: RequestContext) async throws -> Page {
+    let listing = Listing(context, searching: "")
+    let list: ListIncidentsResponse = try await context.read(
       Methods.NoticeService.listIncidents,
       ListIncidentsRequest(pageSize: Listing.pageSize, pageToken: listing.pageToken))
-    let incidents = try await table(list.incidents, visit)
+    let incidents = try await table(list.incidents, context)
     return Page(
       "Incidents", refresh: 2,
       [
-        .heading("Incidents", actions: [silenceButton(visit)]), NoticePages.tabs(.incidents),
+        .heading("Incidents", actions: [silenceButton(context)]), NoticePages.tabs(.incidents),
         incidents.html(ifEmpty: "No incidents are open. Only jobs with recipients have incidents."),
         listing.pager(list.nextPageToken),
-        try await NoticePages.oversight(visit),
+        try await NoticePages.oversight(context),
       ])
   }
 
-  static func silences(_ visit: RequestContext) async throws -> Page {
-    let listing = Listing(visit, searching: "")
-    let list: ListSilencesResponse = try await visit.read(
+  static func silences(_ context: RequestContext) async throws -> Page {
+    let listing = Listing(context, searching: "")
+    let list: ListSilencesResponse = try await context.read(
       Methods.NoticeService.listSilences,
       ListSilencesRequest(pageSize: Listing.pageSize, pageToken: listing.pageToken))
     var table = Table(
       "silences", ["Job or host", .init("Until", .named), .init("Note", .wide), .actions])
     for silence in list.silences {
-      let rights = try await visit.over(jobNamed: silence.job)
+      let rights = try await context.over(jobNamed: silence.job)
       table.add(
         silence.id,
         [
@@ -45,28 +45,28 @@ enum IncidentPages {
     return Page(
       "Silences", refresh: 2,
       [
-        .heading("Silences", actions: [silenceButton(visit)]), NoticePages.tabs(.silences),
+        .heading("Silences", actions: [silenceButton(context)]), NoticePages.tabs(.silences),
         table.html(ifEmpty: "No job or host is silenced."), listing.pager(list.nextPageToken),
       ])
   }
 
   /// Returns the silence and the open incidents of a job or a host, for the top of its page.
-  static func callouts(job: String = "", host: String = "", _ visit: RequestContext) async throws
+  static func callouts(job: String = "", host: String = "", _ context: RequestContext) async throws
     -> HTML
   {
-    let silences: ListSilencesResponse? = try await visit.readIfServed(
+    let silences: ListSilencesResponse? = try await context.readIfServed(
       Methods.NoticeService.listSilences, ListSilencesRequest(job: job, host: host))
-    let open: ListIncidentsResponse? = try await visit.readIfServed(
+    let open: ListIncidentsResponse? = try await context.readIfServed(
       Methods.NoticeService.listIncidents, ListIncidentsRequest(job: job, host: host))
     var all = HTML()
     for silence in silences?.silences ?? [] {
       all += .callout(
         .paused, "<b>Silenced until \(HTML.time(silence.untilTime))</b> \(author(of: silence))",
-        actions: endButton(silence, try await visit.over(jobNamed: job)))
+        actions: endButton(silence, try await context.over(jobNamed: job)))
     }
     // A host's page omits the incidents of jobs that merely failed there.
     for incident in open?.incidents ?? [] where host.isEmpty || incident.job.isEmpty {
-      let rights = try await visit.over(incident)
+      let rights = try await context.over(incident)
       all += .callout(
         .warning,
         .line(
@@ -79,12 +79,12 @@ enum IncidentPages {
 
   /// Returns the overview's table of the cluster's own problems, or nothing if there are none. It
   /// omits the checks that the overview shows in other ways.
-  static func findings(_ visit: RequestContext) async throws -> HTML {
-    let list: ListIncidentsResponse? = try await visit.readIfServed(
+  static func findings(_ context: RequestContext) async throws -> HTML {
+    let list: ListIncidentsResponse? = try await context.readIfServed(
       Methods.NoticeService.listIncidents, ListIncidentsRequest(pageSize: Listing.pageSize))
     let omitted = ["", "member", "hosts", "notices", "consumers", "tokens", "authors"]
     let found = (list?.incidents ?? []).filter { !omitted.contains($0.check) }
-    let shown: HTML = found.isEmpty ? "" : try await table(found, visit).html
+    let shown: HTML = found.isEmpty ? "" : try await table(found, context).html
     guard list?.nextPageToken.isEmpty == false else { return shown }
     return shown
       + "<p>\(HTML.link("More than \(Listing.pageSize) incidents are open", .incidents))</p>"
@@ -95,12 +95,13 @@ enum IncidentPages {
     return rights.button("Silence…", form.with(Form.backName, rights.here.text))
   }
 
-  private static func table(_ incidents: [Incident], _ visit: RequestContext) async throws -> Table
+  private static func table(_ incidents: [Incident], _ context: RequestContext) async throws
+    -> Table
   {
     var table = Table(
       "incidents", ["State", "Incident", .init("Details", .wide), .init("Since", .named), .actions])
     for incident in incidents {
-      let rights = try await visit.over(incident)
+      let rights = try await context.over(incident)
       let host = incident.job.isEmpty ? incident.host : ""
       var actions = acknowledgeButton(incident, rights)
       if incident.silenceEndTime == nil, !incident.job.isEmpty || !host.isEmpty {

@@ -78,24 +78,24 @@ extension NoticeChannel: EditableResource {
       + scope.under("Subscriptions")
   }
 
-  static func find(_ visit: RequestContext) async throws -> NoticeChannel {
-    try await visit.read(
-      Methods.NoticeService.getNoticeChannel, GetNoticeChannelRequest(channel: visit.name))
+  static func find(_ context: RequestContext) async throws -> NoticeChannel {
+    try await context.read(
+      Methods.NoticeService.getNoticeChannel, GetNoticeChannelRequest(channel: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(
       Methods.NoticeService.createNoticeChannel, CreateNoticeChannelRequest(channel: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.NoticeService.updateNoticeChannel,
       UpdateNoticeChannelRequest(channel: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.NoticeService.deleteNoticeChannel,
       DeleteNoticeChannelRequest(channel: name, expectedVersion: version))
   }

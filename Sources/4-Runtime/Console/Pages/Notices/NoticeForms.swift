@@ -70,12 +70,12 @@ enum NoticeForms {
     return usual + heartbeat.under("Heartbeat") + rare.under("Delivery")
   }
 
-  static func settings(_ visit: RequestContext) async throws -> Form {
-    let (stored, rows) = (try await storedSettings(visit), settingsRows)
+  static func settings(_ context: RequestContext) async throws -> Form {
+    let (stored, rows) = (try await storedSettings(context), settingsRows)
     let password = Field(
       "value", "SMTP password", .secret, hint: "Leave empty to keep the current password.")
     let fields = rows.flatMap { [$0.field(stored)] + ($0.path == "smtp_user" ? [password] : []) }
-    var form = Form("Notification settings", fields, visit, back: .notices)
+    var form = Form("Notification settings", fields, context, back: .notices)
     form.about =
       """
       After you save, undelivered notifications are retried \
@@ -94,7 +94,7 @@ enum NoticeForms {
       func save(isDryRun: Bool) async throws {
         // An empty mask would mean every field.
         guard !mask.isEmpty else { return }
-        try await visit.perform(
+        try await context.perform(
           Methods.NoticeService.updateNoticeSettings,
           UpdateNoticeSettingsRequest(
             settings: settings, updateMask: mask, expectedVersion: values.version,
@@ -104,10 +104,10 @@ enum NoticeForms {
         // A rejected form must not replace the password.
         try await save(isDryRun: true)
         let secret = Secret(name: settings.smtpPasswordSecret, value: value, noJobs: true)
-        do { try await secret.create(visit) } catch let problem as HTTPProblem
+        do { try await secret.create(context) } catch let problem as HTTPProblem
           where problem.failure.code == .alreadyExists
         {
-          try await secret.update(["value"], version: 0, visit)
+          try await secret.update(["value"], version: 0, context)
         }
       }
       try await save(isDryRun: false)
@@ -130,8 +130,8 @@ enum NoticeForms {
     return command.option(named: "trust", values.text(trust).isEmpty ? "" : "AUTHORITIES.pem")
   }
 
-  static func test(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Send test notification", [recipient], visit, back: .notices)
+  static func test(_ context: RequestContext) async throws -> Form {
+    var form = Form("Send test notification", [recipient], context, back: .notices)
     form.about = """
       The leader sends a sample notification and waits until the recipient accepts it. If it fails, \
       check the \(HTML.link("notification settings", .noticeSettings)).
@@ -139,35 +139,35 @@ enum NoticeForms {
     form.command = CLICommand("notification test", form["recipient"])
     return form.submits("Send", done: "Test notification delivered.") { values in
       // The call has no idempotency key, so it is never retried automatically.
-      let options = visit.node.options(
-        isRead: false, within: try await storedSettings(visit).testTimeout)
-      _ = try await visit.node.access.unary(
+      let options = context.node.options(
+        isRead: false, within: try await storedSettings(context).testTimeout)
+      _ = try await context.node.access.unary(
         Methods.NoticeService.testNotice,
         TestNoticeRequest(recipient: values.text("recipient")).encoded(), options)
     }
   }
 
-  static func retry(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Retry undelivered notifications", [], visit, back: .notices)
+  static func retry(_ context: RequestContext) async throws -> Form {
+    var form = Form("Retry undelivered notifications", [], context, back: .notices)
     form.about = "All undelivered notifications are retried immediately, including rejected ones."
     form.command = CLICommand("notification retry")
     return form.submits("Retry", done: "Retrying undelivered notifications.") { _ in
-      try await visit.perform(
-        Methods.NoticeService.updateNoticeSettings, storedSettings(visit).retryRequest)
+      try await context.perform(
+        Methods.NoticeService.updateNoticeSettings, storedSettings(context).retryRequest)
     }
   }
 
-  static func discard(_ visit: RequestContext) async throws -> Form {
+  static func discard(_ context: RequestContext) async throws -> Form {
     let rejected = Field("rejected", "Only notifications that the recipient rejected", .checkbox)
     var form = Form(
-      "Discard undelivered notifications", [recipient, rejected], visit, back: .notices)
+      "Discard undelivered notifications", [recipient, rejected], context, back: .notices)
     (form.about, form.destroys) = (
       "These notifications will never be sent. Later notifications are not affected.", true
     )
     let command = CLICommand("notification discard", form["recipient"])
     form.command = form.values.flag("rejected") ? command.flag("rejected") : command
     return form.submits("Discard") { values in
-      let answer: DiscardNoticesResponse = try await visit.write(
+      let answer: DiscardNoticesResponse = try await context.write(
         Methods.NoticeService.discardNotices,
         DiscardNoticesRequest(
           recipient: values.text("recipient"), rejectedOnly: values.flag("rejected")))
@@ -179,7 +179,7 @@ enum NoticeForms {
     "recipient", "Recipient", hint: "An email address or the name of a channel."
   ).required
 
-  static func storedSettings(_ visit: RequestContext) async throws -> NoticeSettings {
-    try await visit.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
+  static func storedSettings(_ context: RequestContext) async throws -> NoticeSettings {
+    try await context.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
   }
 }

@@ -6,12 +6,13 @@ import Units
 enum NoticePages {
   private static let undelivered = Link.notices.with("undelivered", "true")
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    let listing = Listing(visit, searching: "job")
+  static func list(_ context: RequestContext) async throws -> Page {
+    let listing = Listing(context, searching: "job")
     let request = ListNoticesRequest(
-      pageSize: Listing.pageSize, pageToken: listing.pageToken, job: visit.input["job"],
-      recipient: visit.input["to"], undelivered: visit.input["undelivered"] == "true")
-    let list: ListNoticesResponse = try await visit.read(Methods.NoticeService.listNotices, request)
+      pageSize: Listing.pageSize, pageToken: listing.pageToken, job: context.input["job"],
+      recipient: context.input["to"], undelivered: context.input["undelivered"] == "true")
+    let list: ListNoticesResponse = try await context.read(
+      Methods.NoticeService.listNotices, request)
     let title: HTML = """
       Notifications\(if: !request.job.isEmpty, " for \(request.job)")\(if: !request.recipient.isEmpty, " to \(request.recipient)")
       """
@@ -22,16 +23,16 @@ enum NoticePages {
     return Page(
       "Notifications", refresh: 2,
       [
-        .heading(title, actions: actions(visit)),
-        tabs(request.undelivered ? undelivered : .notices), try await missingServer(visit),
-        obstacles(list.notices, visit),
+        .heading(title, actions: actions(context)),
+        tabs(request.undelivered ? undelivered : .notices), try await missingServer(context),
+        obstacles(list.notices, context),
         table(list.notices).html(ifEmpty: nothing), listing.pager(list.nextPageToken),
       ])
   }
 
-  static func channels(_ visit: RequestContext) async throws -> Page {
-    let listing = Listing(visit, searching: "name")
-    let list: ListNoticeChannelsResponse = try await visit.read(
+  static func channels(_ context: RequestContext) async throws -> Page {
+    let listing = Listing(context, searching: "name")
+    let list: ListNoticeChannelsResponse = try await context.read(
       Methods.NoticeService.listNoticeChannels,
       ListNoticeChannelsRequest(pageSize: 200, pageToken: listing.pageToken))
     var table = Table(
@@ -48,20 +49,20 @@ enum NoticePages {
           .excerpt(one.scopeText), .muted(.excerpt(one.description)),
         ])
     }
-    let new = button("New channel…", .noticeChannels / "-" / "new", visit)
+    let new = button("New channel…", .noticeChannels / "-" / "new", context)
     return Page(
       "Notification channels", refresh: 2,
       [
-        .heading("Notification channels", actions: [new] + actions(visit)), tabs(.noticeChannels),
+        .heading("Notification channels", actions: [new] + actions(context)), tabs(.noticeChannels),
         table.html(
           ifEmpty: "No channels yet. A channel is a named webhook or list of email addresses."),
         listing.pager(list.nextPageToken),
       ])
   }
 
-  static func channel(_ visit: RequestContext) async throws -> Page {
-    let channel = try await NoticeChannel.find(visit)
-    let recent: ListNoticesResponse = try await visit.read(
+  static func channel(_ context: RequestContext) async throws -> Page {
+    let channel = try await NoticeChannel.find(context)
+    let recent: ListNoticesResponse = try await context.read(
       Methods.NoticeService.listNotices, ListNoticesRequest(pageSize: 20, recipient: channel.name))
     let addresses = HTML(channel.addresses.map(recipient), separator: ", ")
     let details = HTML.facts([
@@ -79,9 +80,9 @@ enum NoticePages {
       ("Updated", .time(channel.updateTime)),
     ])
     let buttons = [
-      button("Send test…", (.notices / "-" / "test").with("recipient", channel.name), visit),
-      visit.noticeSettingsButton, button("Edit…", channel.link / "edit", visit),
-      button("Delete…", channel.link / "delete", visit),
+      button("Send test…", (.notices / "-" / "test").with("recipient", channel.name), context),
+      context.noticeSettingsButton, button("Edit…", channel.link / "edit", context),
+      button("Delete…", channel.link / "delete", context),
     ]
     return Page(
       "Notification channel \(channel.name)", refresh: 2,
@@ -89,36 +90,37 @@ enum NoticePages {
         .heading(
           "\(HTML.link("Notification channel", .noticeChannels)) \(channel.name)",
           about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
-        obstacles(recent.notices, visit), .section("Details", details),
+        obstacles(recent.notices, context), .section("Details", details),
         .section("Recent notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
       ])
   }
 
   /// Returns who is notified of the cluster's own problems, and the state of the heartbeat. Only admins
   /// may read these settings.
-  static func oversight(_ visit: RequestContext) async throws -> HTML {
-    guard visit.overCluster.may(.admin) else { return "" }
-    let settings = try await NoticeForms.storedSettings(visit)
+  static func oversight(_ context: RequestContext) async throws -> HTML {
+    guard context.overCluster.may(.admin) else { return "" }
+    let settings = try await NoticeForms.storedSettings(context)
     return .section(
-      "Cluster monitoring", aside: button("Settings…", .noticeSettings, visit),
+      "Cluster monitoring", aside: button("Settings…", .noticeSettings, context),
       .facts([
-        ("Operators", .text(settings.operatorsText(channels: try await allChannels(visit)))),
+        ("Operators", .text(settings.operatorsText(channels: try await allChannels(context)))),
         ("Heartbeat", settings.heartbeatStatus),
       ]))
   }
 
-  static func allChannels(_ visit: RequestContext) async throws -> [NoticeChannel] {
-    let list: ListNoticeChannelsResponse = try await visit.read(
+  static func allChannels(_ context: RequestContext) async throws -> [NoticeChannel] {
+    let list: ListNoticeChannelsResponse = try await context.read(
       Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: 1_000))
     return list.channels
   }
 
-  private static func missingServer(_ visit: RequestContext) async throws -> HTML {
-    guard visit.overCluster.may(.admin), try await NoticeForms.storedSettings(visit).smtpUrl.isEmpty
+  private static func missingServer(_ context: RequestContext) async throws -> HTML {
+    guard context.overCluster.may(.admin),
+      try await NoticeForms.storedSettings(context).smtpUrl.isEmpty
     else { return "" }
     return .callout(
       .warning, "No mail server is configured, so emails cannot be sent.",
-      actions: button("Set up email…", .noticeSettings, visit))
+      actions: button("Set up email…", .noticeSettings, context))
   }
 
   private static func table(_ notices: [JobNotice]) -> Table {
@@ -159,7 +161,7 @@ enum NoticePages {
   }
 
   /// Returns one warning for each recipient that cannot be reached or has rejected a message.
-  private static func obstacles(_ notices: [JobNotice], _ visit: RequestContext) -> HTML {
+  private static func obstacles(_ notices: [JobNotice], _ context: RequestContext) -> HTML {
     var seen = Set<String>()
     let held = notices.filter { $0.isHeldUp && seen.insert($0.recipient).inserted }
     return HTML(
@@ -167,8 +169,8 @@ enum NoticePages {
         var discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
         if notice.state == .rejected { discard = discard.with("rejected", "true") }
         let buttons = [
-          visit.noticeSettingsButton, button("Retry…", .notices / "-" / "retry", visit),
-          button("Discard…", discard, visit),
+          context.noticeSettingsButton, button("Retry…", .notices / "-" / "retry", context),
+          button("Discard…", discard, context),
         ]
         return HTML.callout(
           .warning,
@@ -191,15 +193,15 @@ enum NoticePages {
     return .tabs("Notifications", all.map { ($0, $1, $1 == current) })
   }
 
-  private static func actions(_ visit: RequestContext) -> [HTML] {
+  private static func actions(_ context: RequestContext) -> [HTML] {
     [
-      button("Send test…", .notices / "-" / "test", visit),
-      button("Settings…", .noticeSettings, visit),
+      button("Send test…", .notices / "-" / "test", context),
+      button("Settings…", .noticeSettings, context),
     ]
   }
 
-  private static func button(_ label: String, _ target: Link, _ visit: RequestContext) -> HTML {
-    visit.overCluster.button(label, target, for: .admin)
+  private static func button(_ label: String, _ target: Link, _ context: RequestContext) -> HTML {
+    context.overCluster.button(label, target, for: .admin)
   }
 }
 

@@ -63,11 +63,11 @@ extension RequestContext {
 
 extension Form {
   /// Previews the work whose `field` is the name in the URL.
-  mutating func plan(_ kinds: [AffectedWork], by field: String, _ visit: RequestContext)
+  mutating func plan(_ kinds: [AffectedWork], by field: String, _ context: RequestContext)
     async throws
   {
-    try await tryOut(visit) {
-      try await visit.plan(kinds, of: FilterText.term(field, visit.name), until: $0.stopEnd())
+    try await tryOut(context) {
+      try await context.plan(kinds, of: FilterText.term(field, context.name), until: $0.stopEnd())
     }
   }
 }

@@ -5,17 +5,17 @@ import Units
 enum OneOffForm {
   static let link = Link.executions / "-" / "command"
 
-  static func button(_ visit: RequestContext) -> HTML {
-    visit.overCluster.button("Run a command…", link)
+  static func button(_ context: RequestContext) -> HTML {
+    context.overCluster.button("Run a command…", link)
   }
 
-  static func againButton(_ execution: Execution, _ visit: RequestContext) -> HTML {
-    visit.overCluster.button("Run again…", link.with("like", execution.id))
+  static func againButton(_ execution: Execution, _ context: RequestContext) -> HTML {
+    context.overCluster.button("Run again…", link.with("like", execution.id))
   }
 
-  static func make(_ visit: RequestContext) async throws -> Form {
-    try visit.overCluster.requireForForm(.operator)
-    let (start, earlier) = try await startingValues(visit)
+  static func make(_ context: RequestContext) async throws -> Form {
+    try context.overCluster.requireForForm(.operator)
+    let (start, earlier) = try await startingValues(context)
     let rows = JobRow.target
     let main = [
       Field(
@@ -43,7 +43,7 @@ enum OneOffForm {
     let target = rows.map { $0.field(start).under($0.path == "target" ? "" : "Waves") }
     var form = Form(
       "Run a command", main + target + process.map { $0.under("User, environment and limits") },
-      visit, back: .executions)
+      context, back: .executions)
     form.about = "Runs a command once, without creating a job. The audit log records the command."
     if !earlier.id.isEmpty {
       form.about += " <b>The user, directory, environment and timeout were not copied.</b>"
@@ -61,21 +61,21 @@ enum OneOffForm {
     if main[0].hiddenText == nil, let shown = try? request(form.values) {
       form.command = command(shown, rows, form.values)
     }
-    try await form.tryOut(visit) { values in
+    try await form.tryOut(context) { values in
       values.text("command").isEmpty
-        ? "" : try await visit.preview(PreviewRunRequest(command: request(values)))
+        ? "" : try await context.preview(PreviewRunRequest(command: request(values)))
     }
     return form.submits("Run") { values in
-      let execution: Execution = try await visit.write(
+      let execution: Execution = try await context.write(
         Methods.ExecutionService.runCommand, request(values))
       return .done("", at: .execution(execution.id))
     }
   }
 
   /// Returns the earlier execution, and a job with its command and its target.
-  private static func startingValues(_ visit: RequestContext) async throws -> (Job, Execution) {
-    guard !visit.input["like"].isEmpty else { return (Job(), Execution()) }
-    let earlier = try await visit.execution(visit.input["like"], withPayload: true)
+  private static func startingValues(_ context: RequestContext) async throws -> (Job, Execution) {
+    guard !context.input["like"].isEmpty else { return (Job(), Execution()) }
+    let earlier = try await context.execution(context.input["like"], withPayload: true)
     var job = Job(command: earlier.command)
     job.target = earlier.target
     return (job, earlier)

@@ -5,16 +5,17 @@ import Units
 enum HostForm {
   static let link = Link.hosts / "-" / "add"
 
-  static func editButton(_ host: Host, _ visit: RequestContext) -> HTML {
+  static func editButton(_ host: Host, _ context: RequestContext) -> HTML {
     guard host.connection != nil else { return "" }
-    return visit.overCluster.button("Edit…", link.with("edit", host.name), for: .admin)
+    return context.overCluster.button("Edit…", link.with("edit", host.name), for: .admin)
   }
 
-  static func make(_ visit: RequestContext) async throws -> Form {
-    try visit.overCluster.requireForForm(.admin)
-    let (name, isNew) = (visit.here.query["edit"], visit.here.query["edit"].isEmpty)
+  static func make(_ context: RequestContext) async throws -> Form {
+    try context.overCluster.requireForForm(.admin)
+    let (name, isNew) = (context.here.query["edit"], context.here.query["edit"].isEmpty)
     let host: Host =
-      isNew ? Host() : try await visit.read(Methods.HostService.getHost, GetHostRequest(host: name))
+      isNew
+      ? Host() : try await context.read(Methods.HostService.getHost, GetHostRequest(host: name))
     let old = host.connection ?? HostConnection(launcher: "ssh")
     let pairs = "Enter one KEY=VALUE per line, such as"
     let fields = [
@@ -32,7 +33,7 @@ enum HostForm {
         hint: "A host name, or a filter such as zone = dmz. Default: all."),
     ]
     var form = Form(
-      isNew ? "Add an SSH host" : "Edit host \(name)", fields, visit,
+      isNew ? "Add an SSH host" : "Edit host \(name)", fields, context,
       back: isNew ? .hosts : .host(name))
     @Sendable func request(_ values: FormValues) throws(Failure) -> AddHostRequest {
       let connection = HostConnection(
@@ -51,7 +52,7 @@ enum HostForm {
         .option("secret", new.secret).option("workers", new.workerSelector)
     }
     return form.submits("Save and test") { values in
-      try await visit.perform(Methods.HostService.addHost, request(values))
+      try await context.perform(Methods.HostService.addHost, request(values))
       return .done(
         "Saved the host, and started its connection test.", at: .host(values.text("host")))
     }

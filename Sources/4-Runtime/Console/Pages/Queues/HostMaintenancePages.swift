@@ -3,11 +3,11 @@ import Units
 
 /// The forms that drain and resume a host, and the preview of a maintenance.
 enum HostMaintenancePages {
-  static func buttons(_ host: Host, _ visit: RequestContext) -> HTML {
-    let (link, visit) = (Link.host(host.name), visit.overCluster)
-    guard host.maintenance != nil else { return visit.button("Drain host…", link / "drain") }
-    return visit.button("Change end…", link / "drain")
-      + visit.formButton("Resume host…", link / "resume")
+  static func buttons(_ host: Host, _ context: RequestContext) -> HTML {
+    let (link, context) = (Link.host(host.name), context.overCluster)
+    guard host.maintenance != nil else { return context.button("Drain host…", link / "drain") }
+    return context.button("Change end…", link / "drain")
+      + context.formButton("Resume host…", link / "resume")
   }
 
   static func badge(_ host: Host) -> HTML {
@@ -17,7 +17,7 @@ enum HostMaintenancePages {
     return " \(badge)\(end) \(HTML.author(of: pause, bytes: 200))"
   }
 
-  static func drain(_ visit: RequestContext) async throws -> Form {
+  static func drain(_ context: RequestContext) async throws -> Form {
     let fields: [Field] = [
       .note,
       Field(
@@ -27,38 +27,40 @@ enum HostMaintenancePages {
         "hold_steps", "Do not let flows finish", .checkbox,
         hint: "Their next steps move to another host, or wait."),
     ]
-    var form = Form("Drain host \(visit.name)", fields, visit, back: .host(visit.name))
+    var form = Form("Drain host \(context.name)", fields, context, back: .host(context.name))
     form.about = """
       The host finishes its work in progress, and gets no new work until the maintenance ends, even \
       after a reboot. It is safe to stop once it is shown as Drained.
       """
-    form.command = CLICommand("host drain", visit.name).stopOptions(form.values)
+    form.command = CLICommand("host drain", context.name).stopOptions(form.values)
       .option("for", form.values.isPermanent ? "" : form.values.text("duration"))
       .flag("hold-steps", if: form.values.flag("hold_steps"))
-    try await form.tryOut(visit) { try await preview(for: $0.duration("duration"), visit) }
-    return form.submits("Drain", done: "Host \(visit.name) is in maintenance.") { values in
+    try await form.tryOut(context) { try await preview(for: $0.duration("duration"), context) }
+    return form.submits("Drain", done: "Host \(context.name) is in maintenance.") { values in
       let duration = values.isPermanent ? nil : try values.duration("duration")
-      try await visit.perform(
+      try await context.perform(
         Methods.HostService.drainHost,
         DrainHostRequest(
-          host: visit.name, note: values.text("note"), untilTime: duration.map { visit.now + $0 },
+          host: context.name, note: values.text("note"),
+          untilTime: duration.map { context.now + $0 },
           permanent: values.isPermanent, holdSteps: values.flag("hold_steps")))
     }
   }
 
-  static func resume(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Resume host \(visit.name)", [], visit, back: .host(visit.name))
+  static func resume(_ context: RequestContext) async throws -> Form {
+    var form = Form("Resume host \(context.name)", [], context, back: .host(context.name))
     form.about = "The host gets work again, including the runs that have waited for it."
-    form.command = CLICommand("host resume", visit.name)
-    try await form.plan([.offered, .scheduled("can use this host")], by: "host", visit)
-    return form.submits("Resume", done: "Resumed host \(visit.name).") { _ in
-      try await visit.perform(Methods.HostService.resumeHost, ResumeHostRequest(host: visit.name))
+    form.command = CLICommand("host resume", context.name)
+    try await form.plan([.offered, .scheduled("can use this host")], by: "host", context)
+    return form.submits("Resume", done: "Resumed host \(context.name).") { _ in
+      try await context.perform(
+        Methods.HostService.resumeHost, ResumeHostRequest(host: context.name))
     }
   }
 
-  static func preview(for duration: TimeSpan?, _ visit: RequestContext) async throws -> HTML {
-    let found: PreviewDrainResponse? = try await visit.readIfServed(
-      Methods.HostService.previewDrain, PreviewDrainRequest(host: visit.name, duration: duration))
+  static func preview(for duration: TimeSpan?, _ context: RequestContext) async throws -> HTML {
+    let found: PreviewDrainResponse? = try await context.readIfServed(
+      Methods.HostService.previewDrain, PreviewDrainRequest(host: context.name, duration: duration))
     guard let found, let work = found.host?.work else { return "" }
     var table = Table("disturbed", ["Job", "Start", "Usual end", .init("Details", .wide)])
     for one in work {

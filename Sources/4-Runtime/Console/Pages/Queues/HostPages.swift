@@ -17,11 +17,11 @@ enum HostPages {
       [("Workers", .workers, current == .workers), ("Hosts", .hosts, current == .hosts)])
   }
 
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListHostsResponse = try await listing.read(
       Methods.HostService.listHosts,
-      ListHostsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListHostsRequest(pageToken: listing.pageToken, filter: listing.filter), context)
     let counts = list.counts.map { "\($0.count.grouped) \(DisplayName.of($0.name).lowercased())" }
     return Page(
       "Hosts",
@@ -29,13 +29,13 @@ enum HostPages {
         .heading(
           "Hosts", about: .text(counts.joined(separator: ", ")),
           actions: [
-            OneOffForm.button(visit),
-            JoinForm.button(visit),
-            visit.overCluster.button("Add SSH host…", HostForm.link, for: .admin),
+            OneOffForm.button(context),
+            JoinForm.button(context),
+            context.overCluster.button("Add SSH host…", HostForm.link, for: .admin),
           ]
         ), tabs(.hosts),
         listing.box(example: "Search by name, or filter: state = ONLINE"),
-        table(list.hosts, visit).html(
+        table(list.hosts, context).html(
           ifEmpty: listing.nothing("host", otherwise: "No worker has connected yet.")),
         listing.pager(list.nextPageToken, list.note),
       ])
@@ -43,8 +43,8 @@ enum HostPages {
 
   private static let absentFilter = "state = AWAY"
 
-  static func readAbsent(_ visit: RequestContext) async throws -> ListHostsResponse {
-    try await visit.readIfServed(
+  static func readAbsent(_ context: RequestContext) async throws -> ListHostsResponse {
+    try await context.readIfServed(
       Methods.HostService.listHosts,
       ListHostsRequest(pageSize: maxAbsentShown, filter: absentFilter))
       ?? ListHostsResponse()
@@ -52,24 +52,24 @@ enum HostPages {
 
   /// Returns the section of the Workers page that lists offline hosts, or nothing if there are
   /// none.
-  static func section(absent list: ListHostsResponse, _ visit: RequestContext) -> HTML {
+  static func section(absent list: ListHostsResponse, _ context: RequestContext) -> HTML {
     guard !list.hosts.isEmpty else { return "" }
     let count = list.counts.first { $0.name == "AWAY" }?.count ?? 0
     let all = HTML.link("View all \(count.grouped)", Link.hosts.with("filter", absentFilter))
     return .section(
       "Offline hosts", aside: count > list.hosts.count ? all : "",
-      table(list.hosts, visit).html(ifEmpty: ""))
+      table(list.hosts, context).html(ifEmpty: ""))
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let host = try await find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let host = try await find(context)
     let term = FilterText.term("host", host.name)
-    let workers: ListWorkersResponse = try await visit.read(
+    let workers: ListWorkersResponse = try await context.read(
       Methods.WorkerService.listWorkers,
       ListWorkersRequest(pageSize: 100, filter: FilterText.term("labels.host", host.name)))
-    let running = try await visit.executions(
+    let running = try await context.executions(
       term, "state = RUNNING", maximum: 20, oldestFirst: true)
-    let ended = try await visit.executions(term, "state != RUNNING", maximum: 20)
+    let ended = try await context.executions(term, "state != RUNNING", maximum: 20)
     let facts = HTML.facts([
       ("Jobs that target this host", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
       ("Recent workers", workers.workers.isEmpty ? names(host.workers) : nil),
@@ -79,8 +79,8 @@ enum HostPages {
       ("Will be removed", .time(host.expireTime)),
     ])
     let workerTable = try await WorkerPages.table(
-      workers.workers, hosts: [host], showsFeatures: true, visit)
-    let history = ExecutionsPage.table(ended.executions, within: term, visit)
+      workers.workers, hosts: [host], showsFeatures: true, context)
+    let history = ExecutionsPage.table(ended.executions, within: term, context)
     let nothing: HTML =
       ended.nextPageToken.isEmpty
       ? "No stored executions ran on this host." : "No recent executions ran on this host."
@@ -90,29 +90,29 @@ enum HostPages {
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [
-            HostMaintenancePages.buttons(host, visit), HostForm.editButton(host, visit),
-            IncidentPages.silenceButton(host: host.name, visit.overCluster),
-            forgetButton(host, visit),
+            HostMaintenancePages.buttons(host, context), HostForm.editButton(host, context),
+            IncidentPages.silenceButton(host: host.name, context.overCluster),
+            forgetButton(host, context),
           ]),
         "<p>\(HTML.line(state(of: host) + HostMaintenancePages.badge(host), reason(of: host)))</p>",
-        try await IncidentPages.callouts(host: host.name, visit), facts,
+        try await IncidentPages.callouts(host: host.name, context), facts,
         .section(
           "Work that needs this host",
           aside: .link("All runs in the next 24 hours", Link.forecast.with("filter", term)),
-          try await HostMaintenancePages.preview(for: nil, visit)),
+          try await HostMaintenancePages.preview(for: nil, context)),
         .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
           "Running executions", aside: more(running, .executions(where: term, "state = RUNNING")),
-          runningTable(running.executions, visit)),
+          runningTable(running.executions, context)),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: term)),
           history.html(ifEmpty: nothing)),
       ])
   }
 
-  static func forget(_ visit: RequestContext) async throws -> Form {
-    let host = try await find(visit)
-    var form = Form("Remove host \(host.name)", [], visit, back: .host(host.name))
+  static func forget(_ context: RequestContext) async throws -> Form {
+    let host = try await find(context)
+    var form = Form("Remove host \(host.name)", [], context, back: .host(host.name))
     form.about = """
       The host is removed from the list, and future fleet runs do not wait for it. Its \
       executions are kept, and it reappears if one of its workers reconnects.
@@ -126,16 +126,16 @@ enum HostPages {
     }
     form.command = CLICommand("host forget", host.name)
     return form.submits("Remove") { _ in
-      try await visit.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
+      try await context.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
       return .done("Removed host \(host.name).", at: .hosts)
     }
   }
 
-  private static func find(_ visit: RequestContext) async throws -> Host {
-    try await visit.read(Methods.HostService.getHost, GetHostRequest(host: visit.name))
+  private static func find(_ context: RequestContext) async throws -> Host {
+    try await context.read(Methods.HostService.getHost, GetHostRequest(host: context.name))
   }
 
-  private static func table(_ hosts: [Host], _ visit: RequestContext) -> Table {
+  private static func table(_ hosts: [Host], _ context: RequestContext) -> Table {
     var table = Table(
       "hosts",
       ["Host", "State", .init("Details", .wide), .init("Workers", .minor), .actions])
@@ -147,13 +147,13 @@ enum HostPages {
           .link(markup: .excerpt(host.name), .host(host.name)),
           state(of: host) + HostMaintenancePages.badge(host),
           host.state == .online ? load : reason(of: host), names(host.workers),
-          forgetButton(host, visit),
+          forgetButton(host, context),
         ])
     }
     return table
   }
 
-  private static func runningTable(_ executions: [Execution], _ visit: RequestContext) -> HTML {
+  private static func runningTable(_ executions: [Execution], _ context: RequestContext) -> HTML {
     guard !executions.isEmpty else { return "" }
     var table = Table(
       "running", ["State", "Job", .init("Execution", .wide), .init("Duration", .number), .actions])
@@ -162,7 +162,7 @@ enum HostPages {
         execution.id,
         [
           execution.badge, .link(execution.job, .job(execution.job)), .execution(execution.id),
-          .duration(execution.age(at: visit.now)), AbandonForm.button(execution, visit),
+          .duration(execution.age(at: context.now)), AbandonForm.button(execution, context),
         ])
     }
     return table.html(ifEmpty: "")
@@ -172,9 +172,9 @@ enum HostPages {
     list.nextPageToken.isEmpty ? "" : .link("View all", all)
   }
 
-  private static func forgetButton(_ host: Host, _ visit: RequestContext) -> HTML {
+  private static func forgetButton(_ host: Host, _ context: RequestContext) -> HTML {
     guard host.state == .away || host.connection != nil, host.running == 0 else { return "" }
-    return visit.overCluster.button(
+    return context.overCluster.button(
       "Remove…", Link.host(host.name) / "forget", for: host.connection == nil ? .operator : .admin)
   }
 

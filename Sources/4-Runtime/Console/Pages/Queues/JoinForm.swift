@@ -9,23 +9,23 @@ extension ClusterStatus {
 
 /// The form that creates the command with which a host joins as a worker.
 enum JoinForm {
-  static func button(_ visit: RequestContext) -> HTML {
-    visit.overCluster.button("Add host…", .hosts / "-" / "join", for: .admin)
+  static func button(_ context: RequestContext) -> HTML {
+    context.overCluster.button("Add host…", .hosts / "-" / "join", for: .admin)
   }
 
-  static func make(_ visit: RequestContext) async throws -> Form {
-    try visit.overCluster.requireForForm(.admin)
-    let members = try await visit.status().addresses.joined(separator: ",")
+  static func make(_ context: RequestContext) async throws -> Form {
+    try context.overCluster.requireForForm(.admin)
+    let members = try await context.status().addresses.joined(separator: ",")
     let fields = [
       Field("host", "Name", hint: "For example, db1.").required,
       Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line, such as role=db."),
       Field("address", "Addresses at which the host reaches the nodes", .text, members).required,
     ]
-    var form = Form("Add a host", fields, visit, back: .hosts)
+    var form = Form("Add a host", fields, context, back: .hosts)
     form.about = "The next page shows the command that starts a worker on the host."
     return form.submits("Show join command") { values in
       var line = JoinLine(host: values.text("host"), endpoints: values.list("address"))
-      (line.labels, line.authority) = (try values.labels("labels"), visit.node.access.authority())
+      (line.labels, line.authority) = (try values.labels("labels"), context.node.access.authority())
       let addresses = line.endpoints.compactMap { Address($0) }
       let isLocal = addresses.allSatisfy(\.isLoopback)
       func require(_ holds: Bool, _ field: String, _ problem: String) throws {
@@ -46,11 +46,11 @@ enum JoinForm {
           """
         return Page("Join \(line.host)", refresh: 0, [content])
       }
-      guard visit.identity.accessEnabled else { return .show(page(nil)) }
+      guard context.identity.accessEnabled else { return .show(page(nil)) }
       try require(isLocal || !line.authority.isEmpty, "address", "a remote worker requires TLS")
       // A token has all the roles of its principal, so the principal must be only a worker.
       let who = line.principal
-      let list: ListBindingsResponse = try await visit.read(
+      let list: ListBindingsResponse = try await context.read(
         Methods.AccessService.listBindings,
         ListBindingsRequest(filter: FilterText.term("principal", who)))
       try require(
@@ -59,7 +59,7 @@ enum JoinForm {
       // A host that joins again keeps the scope of its role.
       let binding = list.bindings.isEmpty ? Binding(principal: who, role: .worker) : nil
       return try await AccessForms.issue(
-        Methods.AccessService.createToken, to: who, visit, page: page
+        Methods.AccessService.createToken, to: who, context, page: page
       ) { CreateTokenRequest(token: Token(principal: who), secretHash: $0, binding: binding) }
     }
   }

@@ -24,22 +24,22 @@ extension Pool: EditableResource {
     ]
   }
 
-  static func find(_ visit: RequestContext) async throws -> Pool {
-    try await visit.read(Methods.QueueService.getPool, GetPoolRequest(pool: visit.name))
+  static func find(_ context: RequestContext) async throws -> Pool {
+    try await context.read(Methods.QueueService.getPool, GetPoolRequest(pool: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(Methods.QueueService.createPool, CreatePoolRequest(pool: self))
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(Methods.QueueService.createPool, CreatePoolRequest(pool: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.QueueService.updatePool,
       UpdatePoolRequest(pool: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.QueueService.deletePool, DeletePoolRequest(pool: name, expectedVersion: version))
   }
 }

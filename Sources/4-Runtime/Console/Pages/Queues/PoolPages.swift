@@ -2,11 +2,12 @@ import Messages
 
 /// `/pools`: how much of each pool is in use, and by which executions.
 enum PoolPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListPoolsResponse = try await listing.read(
       Methods.QueueService.listPools,
-      ListPoolsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListPoolsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), context
+    )
     var table = Table(
       "pools",
       [
@@ -30,17 +31,17 @@ enum PoolPages {
         No pools yet. A pool limits a resource that several jobs share, such as database \
         connections.
         """,
-      visit.overCluster)
+      context.overCluster)
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let pool = try await Pool.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let pool = try await Pool.find(context)
     let statistics = HTML.facts([
       ("Units in use", use(of: pool)),
       ("Reserved for the next execution", .text(pool.unitsReserved.grouped)),
       ("Waiting", .text(pool.waiting.grouped)), ("Labels", .labels(pool.labels)),
     ])
-    let held = try await HoldPages.callout(.pool, pool.name, visit)
+    let held = try await HoldPages.callout(.pool, pool.name, context)
     let holders = HTML(pool.holders.map { .execution($0) }, separator: ", ")
     return Page(
       "Pool \(pool.name)",
@@ -48,7 +49,7 @@ enum PoolPages {
         .heading(
           "\(HTML.link("Pool", .pools)) \(pool.name)",
           about: .excerpt(pool.description, bytes: 4_000),
-          actions: pool.editButtons(visit.overCluster)),
+          actions: pool.editButtons(context.overCluster)),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Executions using this pool", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
       ])

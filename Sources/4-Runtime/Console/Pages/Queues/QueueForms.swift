@@ -31,49 +31,50 @@ enum QueueForms {
     ).repeated(clearedBy: "no-weights"),
   ]
 
-  static func pause(_ visit: RequestContext) async throws -> Form {
+  static func pause(_ context: RequestContext) async throws -> Form {
     let until = Field(
       "until_time", "Until", .moment, hint: "Leave empty to pause until someone resumes the queue."
     )
     var form = Form(
-      "Pause queue \(visit.name)", [.note, until, .permanent], visit, back: .queue(visit.name))
+      "Pause queue \(context.name)", [.note, until, .permanent], context, back: .queue(context.name)
+    )
     form.about =
       """
       No executions start until the queue is resumed. The queue still accepts new executions, \
       and running executions continue.
       """
-    form.command = CLICommand("queue pause", visit.name).stopOptions(form.values)
-    try await form.plan(AffectedWork.hold, by: "queue", visit)
-    return form.submits("Pause", done: "Paused queue \(visit.name).") { values in
-      try await visit.perform(
+    form.command = CLICommand("queue pause", context.name).stopOptions(form.values)
+    try await form.plan(AffectedWork.hold, by: "queue", context)
+    return form.submits("Pause", done: "Paused queue \(context.name).") { values in
+      try await context.perform(
         Methods.QueueService.pauseQueue,
         PauseQueueRequest(
-          queue: visit.name, note: values.text("note"), untilTime: try values.stopEnd(),
+          queue: context.name, note: values.text("note"), untilTime: try values.stopEnd(),
           permanent: values.isPermanent))
     }
   }
 
-  static func resume(_ visit: RequestContext) async throws -> Form {
-    var form = Form("Resume queue \(visit.name)", [], visit, back: .queue(visit.name))
+  static func resume(_ context: RequestContext) async throws -> Form {
+    var form = Form("Resume queue \(context.name)", [], context, back: .queue(context.name))
     form.about = "The waiting executions in the queue start."
-    form.command = CLICommand("queue resume", visit.name)
-    try await form.plan(AffectedWork.resume, by: "queue", visit)
-    return form.submits("Resume", done: "Resumed queue \(visit.name).") { _ in
-      try await visit.perform(
-        Methods.QueueService.resumeQueue, ResumeQueueRequest(queue: visit.name))
+    form.command = CLICommand("queue resume", context.name)
+    try await form.plan(AffectedWork.resume, by: "queue", context)
+    return form.submits("Resume", done: "Resumed queue \(context.name).") { _ in
+      try await context.perform(
+        Methods.QueueService.resumeQueue, ResumeQueueRequest(queue: context.name))
     }
   }
 
-  static func edit(_ visit: RequestContext) async throws -> Form {
-    let queue = try await visit.queue()
+  static func edit(_ context: RequestContext) async throws -> Form {
+    let queue = try await context.queue()
     let fields = rows.map { $0.field(queue) }
-    var form = Form("Edit queue \(queue.name)", fields, visit, back: .queue(queue.name))
+    var form = Form("Edit queue \(queue.name)", fields, context, back: .queue(queue.name))
     form.version = queue.version
     form.command = rows.command(CLICommand("queue update", queue.name), form.values)
     return form.submits("Save", done: "Saved.") { values in
       guard !values.changed.isEmpty else { return }
       let edited = try rows.read(values, into: Queue(name: queue.name, rate: queue.rate))
-      try await visit.perform(
+      try await context.perform(
         Methods.QueueService.updateQueue,
         UpdateQueueRequest(
           queue: edited, updateMask: values.changed, expectedVersion: values.version))

@@ -9,13 +9,13 @@ extension RequestContext {
 
 /// `/queues`: what is running and waiting in each queue, and why.
 enum QueuePages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     // Despite its name, this order sorts queues by name.
     let list: ListQueuesResponse = try await listing.read(
       Methods.QueueService.listQueues,
       ListQueuesRequest(
-        pageToken: listing.pageToken, filter: listing.filter, orderBy: "create_time asc"), visit)
+        pageToken: listing.pageToken, filter: listing.filter, orderBy: "create_time asc"), context)
     var table = Table(
       "queues",
       [
@@ -30,19 +30,19 @@ enum QueuePages {
         [
           .link(queue.name, .queue(queue.name)), running(queue), waiting(queue),
           .line(paused(queue), HTML(reasons, separator: ", ")),
-          .duration(queue.oldestPendingTime.map { visit.now - $0 }),
-          .count(queue.workers, .workers), pauseButton(queue, visit),
+          .duration(queue.oldestPendingTime.map { context.now - $0 }),
+          .count(queue.workers, .workers), pauseButton(queue, context),
         ])
     }
     return Page(
       "Queues",
       [
-        .heading("Queues", actions: [FreezePages.button(visit)]), tabs(.queues),
+        .heading("Queues", actions: [FreezePages.button(context)]), tabs(.queues),
         listing.box(example: "Search by name, or filter: paused = true"),
         table.html(
           ifEmpty: listing.nothing(
             "queue",
-            otherwise: visit.overCluster.may(.viewer)
+            otherwise: context.overCluster.may(.viewer)
               ? "No queues yet. A queue is created with its first job."
               : "Your role does not cover any queue. "
                 + .link("View your waiting executions", .executions(where: FilterText.waiting))
@@ -57,9 +57,9 @@ enum QueuePages {
     return .tabs("Limits", all.map { ($0, $1, $1 == current) })
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let queue = try await visit.queue()
-    let own = visit.over(queue: queue.name)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let queue = try await context.queue()
+    let own = context.over(queue: queue.name)
     let (link, scope) = (Link.queue(queue.name), FilterText.term("queue", queue.name))
     var depths = Table(
       "depths", ["Reason", .init("Executions", .number), .init("Waiting since", .wide)])
@@ -68,17 +68,17 @@ enum QueuePages {
         depth.reason,
         [.text(DisplayName.of(depth.reason)), .text(depth.count.grouped), .time(depth.oldestTime)])
     }
-    let oldest = try await visit.executions(
+    let oldest = try await context.executions(
       scope, FilterText.waiting, maximum: 10, oldestFirst: true
     )
     .executions
-    let front = ExecutionsPage.table(oldest, within: scope, changes: .shown, visit)
+    let front = ExecutionsPage.table(oldest, within: scope, changes: .shown, context)
     let actions = [
-      queue.pause == nil ? pauseButton(queue, visit) : "", own.button("Edit…", link / "edit"),
+      queue.pause == nil ? pauseButton(queue, context) : "", own.button("Edit…", link / "edit"),
       own.button("Change priority…", link / "reprioritize"),
       own.button("Purge…", link / "purge"),
     ]
-    let held = try await HoldPages.callout(.queue, queue.name, visit)
+    let held = try await HoldPages.callout(.queue, queue.name, context)
     let statistics = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
       ("Workers", .count(queue.workers, .workers)),
@@ -89,7 +89,7 @@ enum QueuePages {
       [
         .heading(
           "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions),
-        .callout(.paused, paused(queue), actions: pauseButton(queue, visit)),
+        .callout(.paused, paused(queue), actions: pauseButton(queue, context)),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Limits", limits(queue)),
         .section("Waiting reasons", depths.isEmpty ? "" : depths.html),
@@ -144,11 +144,11 @@ enum QueuePages {
       pause.untilTime.map { "resumes \(HTML.time($0))" })
   }
 
-  private static func pauseButton(_ queue: Queue, _ visit: RequestContext) -> HTML {
-    let (link, visit) = (Link.queue(queue.name), visit.over(queue: queue.name))
+  private static func pauseButton(_ queue: Queue, _ context: RequestContext) -> HTML {
+    let (link, context) = (Link.queue(queue.name), context.over(queue: queue.name))
     return queue.pause == nil
-      ? visit.button("Pause…", link / "pause")
-      : visit.formButton("Resume…", link / "resume")
-        + visit.permanenceButton(queue.pause, form: link / "pause")
+      ? context.button("Pause…", link / "pause")
+      : context.formButton("Resume…", link / "resume")
+        + context.permanenceButton(queue.pause, form: link / "pause")
   }
 }

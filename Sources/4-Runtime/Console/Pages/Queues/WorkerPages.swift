@@ -3,13 +3,13 @@ import Units
 
 /// `/workers`: the capacity of each worker and the jobs that it is running.
 enum WorkerPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListWorkersResponse = try await listing.read(
       Methods.WorkerService.listWorkers,
-      ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    let absent = try await HostPages.readAbsent(visit)
-    let table = try await table(list.workers, hosts: absent.hosts, visit)
+      ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), context)
+    let absent = try await HostPages.readAbsent(context)
+    let table = try await table(list.workers, hosts: absent.hosts, context)
     let free = list.workers.filter {
       $0.state == .active && $0.problem.isEmpty && !$0.isAway(among: absent.hosts)
     }
@@ -29,21 +29,22 @@ enum WorkerPages {
       "Workers",
       [
         .heading(
-          "Workers", about: table.isEmpty ? "" : .text(summary), actions: [JoinForm.button(visit)]),
+          "Workers", about: table.isEmpty ? "" : .text(summary), actions: [JoinForm.button(context)]
+        ),
         HostPages.tabs(.workers),
         listing.box(example: "Search by name, or filter: draining = true"),
         table.html(ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note), HostPages.section(absent: absent, visit),
+        listing.pager(list.nextPageToken, list.note), HostPages.section(absent: absent, context),
       ])
   }
 
   /// - Parameter showsFeatures: whether each row lists the worker's features and users.
   static func table(
-    _ workers: [Worker], hosts: [Host], showsFeatures: Bool = false, _ visit: RequestContext
+    _ workers: [Worker], hosts: [Host], showsFeatures: Bool = false, _ context: RequestContext
   )
     async throws -> Table
   {
-    let jobs = try await runningJobs(of: workers, visit)
+    let jobs = try await runningJobs(of: workers, context)
     var table = Table(
       "workers",
       [
@@ -78,12 +79,12 @@ enum WorkerPages {
             .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
             + (showsFeatures ? abilities(worker) : ""),
           // Without a placeholder, the column would appear and disappear with each short run.
-          worker.busy == 0 && visit.overCluster.may(.viewer)
+          worker.busy == 0 && context.overCluster.may(.viewer)
             ? .muted("idle") : leases + rest(worker.leases.count - 3),
           .link(markup: .excerpt(worker.hostLabel), .host(worker.hostLabel)),
           worker.state == .active
-            ? visit.overCluster.button("Drain…", link / "drain")
-            : visit.overCluster.formButton("Resume…", link / "resume"),
+            ? context.overCluster.button("Drain…", link / "drain")
+            : context.overCluster.formButton("Resume…", link / "resume"),
         ])
     }
     return table
@@ -91,11 +92,11 @@ enum WorkerPages {
 
   /// Maps the IDs of running executions to their jobs, because a worker's leases have only the IDs.
   /// Executions beyond the first page are shown without a job.
-  private static func runningJobs(of workers: [Worker], _ visit: RequestContext) async throws
+  private static func runningJobs(of workers: [Worker], _ context: RequestContext) async throws
     -> [String: String]
   {
     guard workers.contains(where: { !$0.leases.isEmpty }) else { return [:] }
-    let list: ListExecutionsResponse? = try await visit.readIfServed(
+    let list: ListExecutionsResponse? = try await context.readIfServed(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(pageSize: 500, filter: "state = RUNNING"))
     return Dictionary((list?.executions ?? []).map { ($0.id, $0.job) }) { first, _ in first }
@@ -134,9 +135,9 @@ enum WorkerPages {
     return queues + (named.allSatisfy { $0 == "…" } ? "" : "; handlers \(some(named))") + functions
   }
 
-  static func drain(_ visit: RequestContext) async throws -> Form {
-    let worker = try await find(visit)
-    var form = Form("Drain worker \(worker.name)", [.note], visit, back: .workers)
+  static func drain(_ context: RequestContext) async throws -> Form {
+    let worker = try await find(context)
+    var form = Form("Drain worker \(worker.name)", [.note], context, back: .workers)
     form.about =
       """
       The worker finishes its \(worker.busy.of("running execution")) and receives no new ones \
@@ -144,25 +145,25 @@ enum WorkerPages {
       \(HTML.link("drain its host", Link.host(worker.hostLabel) / "drain")) instead.
       """
     form.command = CLICommand("worker drain", worker.name).option("note", form["note"])
-    try await form.tryOut(visit) { _ in
-      try await visit.plan([.running()], of: FilterText.term("worker", worker.name))
+    try await form.tryOut(context) { _ in
+      try await context.plan([.running()], of: FilterText.term("worker", worker.name))
     }
     return form.submits("Drain", done: "Draining \(worker.name).") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.WorkerService.drainWorker,
-        DrainWorkerRequest(worker: visit.name, note: values.text("note")))
+        DrainWorkerRequest(worker: context.name, note: values.text("note")))
     }
   }
 
-  static func resume(_ visit: RequestContext) async throws -> Form {
-    let worker = try await find(visit)
-    var form = Form("Resume worker \(worker.name)", [], visit, back: .workers)
+  static func resume(_ context: RequestContext) async throws -> Form {
+    let worker = try await find(context)
+    var form = Form("Resume worker \(worker.name)", [], context, back: .workers)
     form.command = CLICommand("worker drain", worker.name).flag("undo")
     let queues = worker.queues.map { FilterText.term("queue", $0) }.joined(separator: " OR ")
-    try await form.tryOut(visit) { _ in try await visit.plan([.offered], of: queues) }
+    try await form.tryOut(context) { _ in try await context.plan([.offered], of: queues) }
     return form.submits("Resume", done: "Resumed \(worker.name).") { _ in
-      let resumed: Worker = try await visit.write(
-        Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))
+      let resumed: Worker = try await context.write(
+        Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: context.name, undo: true))
       guard resumed.state != .active else { return }
       throw Failure.field(
         "worker", .fieldInvalid,
@@ -170,8 +171,8 @@ enum WorkerPages {
     }
   }
 
-  private static func find(_ visit: RequestContext) async throws -> Worker {
-    try await visit.read(Methods.WorkerService.getWorker, GetWorkerRequest(worker: visit.name))
+  private static func find(_ context: RequestContext) async throws -> Worker {
+    try await context.read(Methods.WorkerService.getWorker, GetWorkerRequest(worker: context.name))
   }
 }
 

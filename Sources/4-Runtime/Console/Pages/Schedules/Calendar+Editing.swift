@@ -33,24 +33,24 @@ extension Calendar: EditableResource {
     }.repeated(clearedBy: "no-days") { (try? HolidayList.days(in: $0)) ?? [] }
   }
 
-  static func find(_ visit: RequestContext) async throws -> Calendar {
-    try await visit.read(
-      Methods.ScheduleService.getCalendar, GetCalendarRequest(calendar: visit.name))
+  static func find(_ context: RequestContext) async throws -> Calendar {
+    try await context.read(
+      Methods.ScheduleService.getCalendar, GetCalendarRequest(calendar: context.name))
   }
 
-  func create(_ visit: RequestContext) async throws {
-    try await visit.perform(
+  func create(_ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ScheduleService.createCalendar, CreateCalendarRequest(calendar: self))
   }
 
-  func update(_ mask: [String], version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func update(_ mask: [String], version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ScheduleService.updateCalendar,
       UpdateCalendarRequest(calendar: self, updateMask: mask, expectedVersion: version))
   }
 
-  func delete(version: UInt64, _ visit: RequestContext) async throws {
-    try await visit.perform(
+  func delete(version: UInt64, _ context: RequestContext) async throws {
+    try await context.perform(
       Methods.ScheduleService.deleteCalendar,
       DeleteCalendarRequest(calendar: name, expectedVersion: version))
   }

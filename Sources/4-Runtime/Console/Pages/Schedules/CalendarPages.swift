@@ -4,12 +4,12 @@ import Units
 
 /// `/calendars`: the days on which schedules do not run.
 enum CalendarPages {
-  static func list(_ visit: RequestContext) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+  static func list(_ context: RequestContext) async throws -> Page {
+    var listing = Listing(context, searching: "name")
     let list: ListCalendarsResponse = try await listing.read(
       Methods.ScheduleService.listCalendars,
       ListCalendarsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter),
-      visit)
+      context)
     var table = Table(
       "calendars",
       [
@@ -32,11 +32,11 @@ enum CalendarPages {
         No calendars yet. A calendar lists holidays and other times at which schedules do not \
         run.
         """,
-      visit.overCluster)
+      context.overCluster)
   }
 
-  static func one(_ visit: RequestContext) async throws -> Page {
-    let calendar = try await Calendar.find(visit)
+  static func one(_ context: RequestContext) async throws -> Page {
+    let calendar = try await Calendar.find(context)
     var days = Table("days", ["Day", .init("Name", .wide)])
     for (index, line) in calendar.days.sorted().enumerated() {
       let dates = String(line.prefix { $0 != " " })
@@ -66,7 +66,7 @@ enum CalendarPages {
         .heading(
           "\(HTML.link("Calendar", .calendars)) \(calendar.name)",
           about: .excerpt(calendar.description, bytes: 4_000),
-          actions: calendar.editButtons(visit.overCluster)),
+          actions: calendar.editButtons(context.overCluster)),
         .columns(
           .section("Days", days.html(ifEmpty: "This calendar has no days.")),
           .section("Definition", facts)),

@@ -18,10 +18,10 @@ enum CronFields {
     ]
   }
 
-  static func preview(of schedule: Schedule, _ visit: RequestContext) async throws -> HTML {
+  static func preview(of schedule: Schedule, _ context: RequestContext) async throws -> HTML {
     var timing = schedule
     timing.payload = []
-    let preview: PreviewScheduleResponse = try await visit.read(
+    let preview: PreviewScheduleResponse = try await context.read(
       Methods.ScheduleService.previewSchedule, PreviewScheduleRequest(definition: timing, count: 10)
     )
     let times = preview.items.map { item -> HTML in

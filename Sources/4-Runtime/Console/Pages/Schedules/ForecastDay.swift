@@ -21,7 +21,8 @@ struct ForecastDay {
   /// Set if there were too many runs. The runs from this time on are missing.
   private(set) var cutTime: Instant?
 
-  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: RequestContext) async throws
+  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ context: RequestContext)
+    async throws
   {
     self.start = start
     guard !catalog.schedules.isEmpty else { return }
@@ -43,7 +44,8 @@ struct ForecastDay {
     }
     let wanted = Set(catalog.schedules.map(\.path)).subtracting(apart.map(\.path))
     guard !wanted.isEmpty else { return }
-    try await read(wanted, filter: Self.filter(for: wanted, catalog, from: start), &catalog, visit)
+    try await read(
+      wanted, filter: Self.filter(for: wanted, catalog, from: start), &catalog, context)
     items.sort { ($0.due, $0.schedule) < ($1.due, $1.schedule) }
   }
 
@@ -75,14 +77,15 @@ struct ForecastDay {
   }
 
   private mutating func read(
-    _ wanted: Set<String>, filter: String, _ catalog: inout ScheduleCatalog, _ visit: RequestContext
+    _ wanted: Set<String>, filter: String, _ catalog: inout ScheduleCatalog,
+    _ context: RequestContext
   ) async throws {
     var request = ForecastRequest(
       range: TimeRange(startTime: start, endTime: end), filter: filter,
       pageSize: ScheduleCatalog.pageSize)
     for _ in 1...ScheduleCatalog.maxPages {
       let page: ForecastResponse = try await catalog.listing.read(
-        Methods.ScheduleService.forecast, request, visit)
+        Methods.ScheduleService.forecast, request, context)
       items += page.items.filter { wanted.contains($0.schedule) }
       request.pageToken = page.nextPageToken
       cutTime = page.nextPageToken.isEmpty ? nil : page.items.last?.due ?? start

@@ -18,12 +18,12 @@ extension ForecastResponse.Item {
       ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .coming : .warning)
   }
 
-  func skipButton(_ visit: RequestContext) -> HTML {
+  func skipButton(_ context: RequestContext) -> HTML {
     if isExcluded { return "" }
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped
-      ? visit.post("Undo skip", target.with("undo", "true"))
-      : visit.formButton("Skip…", target)
+      ? context.post("Undo skip", target.with("undo", "true"))
+      : context.formButton("Skip…", target)
   }
 }
 
@@ -42,14 +42,14 @@ enum ForecastPage {
   private static let maxFrequentRows = 100
   private static let maxDaysAhead: Int64 = 1_000
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    var catalog = try await ScheduleCatalog(visit)
-    let from = (try? visit.input.moment("from")).flatMap {
-      $0 < visit.now + .hours(24 * maxDaysAhead) ? $0 : nil
+  static func render(_ context: RequestContext) async throws -> Page {
+    var catalog = try await ScheduleCatalog(context)
+    let from = (try? context.input.moment("from")).flatMap {
+      $0 < context.now + .hours(24 * maxDaysAhead) ? $0 : nil
     }
-    let day = try await ForecastDay(from: max(from ?? visit.now, visit.now), &catalog, visit)
-    let chosen = Instant(stamp: visit.input["at"])
-    let whole = visit.here.with("page", "").with("at", "")
+    let day = try await ForecastDay(from: max(from ?? context.now, context.now), &catalog, context)
+    let chosen = Instant(stamp: context.input["at"])
+    let whole = context.here.with("page", "").with("at", "")
     let timeline = Timeline(day: day, jobs: catalog.jobs, chosen: chosen) { time in
       whole.with(time < day.cutTime ?? .distantFuture ? "at" : "from", time.stamp)
     }
@@ -63,20 +63,21 @@ enum ForecastPage {
     return Page(
       "Next 24 hours", refresh: 10,
       [
-        SchedulesPage.heading(visit), controls(catalog.listing, from: from, visit),
+        SchedulesPage.heading(context), controls(catalog.listing, from: from, context),
         .warnings(catalog.remarks), .callout(.warning, cut ?? ""), summary(day), timeline.html,
-        list(day, from: chosen, whole, catalog, visit), frequent(day, catalog, whole),
+        list(day, from: chosen, whole, catalog, context), frequent(day, catalog, whole),
       ])
   }
 
-  private static func controls(_ listing: Listing, from: Instant?, _ visit: RequestContext) -> HTML
+  private static func controls(_ listing: Listing, from: Instant?, _ context: RequestContext)
+    -> HTML
   {
-    let isWrong = from == nil && !visit.input["from"].isEmpty
+    let isWrong = from == nil && !context.input["from"].isEmpty
     let problem: HTML =
       #"<p class="problem">Enter a start time within \#(maxDaysAhead.grouped) days.</p>"#
     return """
       <form class="filter" id="filter" action="\(Link.forecast)" \
-      data-keep>\(listing.input(example: SchedulesPage.example))\(HTML.timePicker("from", "Start time", from ?? Instant(seconds: visit.now.seconds / 3_600 * 3_600)))<button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))</form>\(listing.refusal)\(if: isWrong, problem)
+      data-keep>\(listing.input(example: SchedulesPage.example))\(HTML.timePicker("from", "Start time", from ?? Instant(seconds: context.now.seconds / 3_600 * 3_600)))<button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))</form>\(listing.refusal)\(if: isWrong, problem)
       """
   }
 
@@ -93,7 +94,7 @@ enum ForecastPage {
   /// as earlier runs pass.
   private static func list(
     _ day: ForecastDay, from chosen: Instant?, _ whole: Link, _ catalog: ScheduleCatalog,
-    _ visit: RequestContext
+    _ context: RequestContext
   ) -> HTML {
     let rest = day.items.drop {
       ($0.due, $0.schedule) < (chosen ?? .epoch, catalog.listing.pageToken)
@@ -119,7 +120,7 @@ enum ForecastPage {
         "\(item.schedule) \(item.due.stamp)",
         [
           time(item.due), HTML(remarks, separator: " "), .text(job?.module ?? ""),
-          .duration(item.usualDuration), item.skipButton(visit.over(job: item.job, job)),
+          .duration(item.usualDuration), item.skipButton(context.over(job: item.job, job)),
         ])
     }
     let later = rest.dropFirst(shown.count).first.map {

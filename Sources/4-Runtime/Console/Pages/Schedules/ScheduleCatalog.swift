@@ -17,14 +17,14 @@ struct ScheduleCatalog {
   /// Warnings to show if there were too many schedules or jobs to read.
   private(set) var remarks: [String] = []
 
-  init(_ visit: RequestContext) async throws {
-    listing = Listing(visit, searching: "job", within: [visit.moduleTerm])
+  init(_ context: RequestContext) async throws {
+    listing = Listing(context, searching: "job", within: [context.moduleTerm])
     let search = TypedSearch(listing.typed)
-    filter = search.isFilter ? listing.filter : visit.moduleTerm
-    try await readSchedules(visit)
+    filter = search.isFilter ? listing.filter : context.moduleTerm
+    try await readSchedules(context)
     guard !schedules.isEmpty else { return }
     for schedule in schedules { expressionCounts[schedule.expression, default: 0] += 1 }
-    try await readJobs(visit)
+    try await readJobs(context)
     let words = search.words.map { $0.lowercased() }
     guard !search.isFilter, !words.isEmpty else { return }
     // A word also matches the schedules that can run on the host of that name.
@@ -33,7 +33,7 @@ struct ScheduleCatalog {
       let request = ListSchedulesRequest(
         pageSize: Self.pageSize,
         filter: FilterText.all([filter, FilterText.term("host", FilterText.term("host", word))]))
-      let page: ListSchedulesResponse? = try? await visit.read(
+      let page: ListSchedulesResponse? = try? await context.read(
         Methods.ScheduleService.listSchedules, request)
       onHost[word.lowercased()] = Set(page?.schedules.map(\.id) ?? [])
     }
@@ -47,11 +47,11 @@ struct ScheduleCatalog {
     }
   }
 
-  private mutating func readSchedules(_ visit: RequestContext) async throws {
+  private mutating func readSchedules(_ context: RequestContext) async throws {
     var request = ListSchedulesRequest(pageSize: Self.pageSize, filter: filter)
     for _ in 1...Self.maxPages {
       let page: ListSchedulesResponse = try await listing.read(
-        Methods.ScheduleService.listSchedules, request, visit)
+        Methods.ScheduleService.listSchedules, request, context)
       schedules += page.schedules
       request.pageToken = page.nextPageToken
       if page.nextPageToken.isEmpty { return }
@@ -63,10 +63,10 @@ struct ScheduleCatalog {
       """)
   }
 
-  private mutating func readJobs(_ visit: RequestContext) async throws {
-    var request = SummarizeJobsRequest(pageSize: Self.pageSize, module: visit.module)
+  private mutating func readJobs(_ context: RequestContext) async throws {
+    var request = SummarizeJobsRequest(pageSize: Self.pageSize, module: context.module)
     for _ in 1...Self.maxPages {
-      let page: SummarizeJobsResponse = try await visit.read(
+      let page: SummarizeJobsResponse = try await context.read(
         Methods.JobService.summarizeJobs, request)
       for job in page.jobs { jobs[job.name] = job }
       request.skip += UInt32(page.jobs.count)

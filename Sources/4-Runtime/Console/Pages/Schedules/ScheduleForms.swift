@@ -3,172 +3,178 @@ import Units
 
 /// Actions on a schedule.
 enum ScheduleForms {
-  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: RequestContext) -> Form
+  private static func form(_ verb: String, _ fields: [Field] = [], _ context: RequestContext)
+    -> Form
   {
-    Form("\(verb) \(visit.schedulePath)", fields, visit, back: visit.scheduleLink)
+    Form("\(verb) \(context.schedulePath)", fields, context, back: context.scheduleLink)
   }
 
-  private static func plan(_ effect: String, in form: inout Form, _ visit: RequestContext)
+  private static func plan(_ effect: String, in form: inout Form, _ context: RequestContext)
     async throws
   {
-    let filter = FilterText.all(zip(["job", "name"], visit.names).map { FilterText.term($0, $1) })
-    try await form.tryOut(visit) {
-      try await visit.plan([.scheduled(effect)], of: filter, until: $0.stopEnd())
+    let filter = FilterText.all(
+      zip(["job", "name"], context.names).map { FilterText.term($0, $1) })
+    try await form.tryOut(context) {
+      try await context.plan([.scheduled(effect)], of: filter, until: $0.stopEnd())
     }
   }
 
-  static func pause(_ visit: RequestContext) async throws -> Form {
+  static func pause(_ context: RequestContext) async throws -> Form {
     let until = Field(
       "until_time", "Until", .moment,
       hint: "Leave empty to pause until someone resumes the schedule."
     )
-    var form = form("Pause", [.note, until, .permanent], visit)
+    var form = form("Pause", [.note, until, .permanent], context)
     form.about = "The schedule starts no runs until it is resumed. Its active executions continue."
-    form.command = CLICommand("schedule pause", visit.schedulePath).stopOptions(form.values)
-    try await plan("will be skipped", in: &form, visit)
-    return form.submits("Pause", done: "Paused \(visit.schedulePath).") { values in
-      try await visit.perform(
+    form.command = CLICommand("schedule pause", context.schedulePath).stopOptions(form.values)
+    try await plan("will be skipped", in: &form, context)
+    return form.submits("Pause", done: "Paused \(context.schedulePath).") { values in
+      try await context.perform(
         Methods.ScheduleService.pauseSchedule,
         PauseScheduleRequest(
-          schedule: visit.schedulePath, note: values.text("note"),
+          schedule: context.schedulePath, note: values.text("note"),
           untilTime: try values.stopEnd(), permanent: values.isPermanent))
     }
   }
 
-  static func resume(_ visit: RequestContext) async throws -> Form {
-    var form = form("Resume", [], visit)
+  static func resume(_ context: RequestContext) async throws -> Form {
+    var form = form("Resume", [], context)
     form.about = "The schedule continues with its next scheduled run."
-    form.command = CLICommand("schedule resume", visit.schedulePath)
-    try await form.tryOut(visit) { _ in try await CronFields.preview(of: visit.schedule(), visit) }
-    return form.submits("Resume", done: "Resumed \(visit.schedulePath).") { _ in
-      try await visit.perform(
-        Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: visit.schedulePath))
+    form.command = CLICommand("schedule resume", context.schedulePath)
+    try await form.tryOut(context) { _ in
+      try await CronFields.preview(of: context.schedule(), context)
+    }
+    return form.submits("Resume", done: "Resumed \(context.schedulePath).") { _ in
+      try await context.perform(
+        Methods.ScheduleService.resumeSchedule,
+        ResumeScheduleRequest(schedule: context.schedulePath))
     }
   }
 
-  static func trigger(_ visit: RequestContext) async throws -> Form {
-    let stored = try await visit.schedule()
-    let schema = try await visit.payloadSchema(ofJob: stored.job)
-    let input = PayloadInput(schema: schema, stored: stored.payload, visit)
+  static func trigger(_ context: RequestContext) async throws -> Form {
+    let stored = try await context.schedule()
+    let schema = try await context.payloadSchema(ofJob: stored.job)
+    let input = PayloadInput(schema: schema, stored: stored.payload, context)
     let anyway = Field("anyway", "Run even if the previous run is still active", .checkbox)
-    var form = form("Run", input.fields + [anyway], visit)
+    var form = form("Run", input.fields + [anyway], context)
     form.about = .line(
       "Runs the job once. The schedule and its values are not changed.", input.link)
-    form.command = CLICommand("schedule trigger", visit.schedulePath)
+    form.command = CLICommand("schedule trigger", context.schedulePath)
       .option("payload", input.shown(form.values))
       .option("overlap", form.values.flag("anyway") ? "allow" : "")
-    try await form.tryOut(visit) { _ in
+    try await form.tryOut(context) { _ in
       let run = EnqueueRequest(job: stored.job, queue: stored.queue)
       return "<p>The schedule has \(stored.liveExecutions.of("active run")).</p>"
-        + (try await visit.preview(PreviewRunRequest(request: run)))
+        + (try await context.preview(PreviewRunRequest(request: run)))
     }
     return form.submits("Run now") { values in
-      let answer: TriggerScheduleResponse = try await visit.write(
+      let answer: TriggerScheduleResponse = try await context.write(
         Methods.ScheduleService.triggerSchedule,
         TriggerScheduleRequest(
-          schedule: visit.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified,
+          schedule: context.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified,
           payload: input.replacement(values),
           contentType: input.isChanged(values) ? stored.contentType : ""))
       guard answer.execution.isEmpty else { return .done("", at: .execution(answer.execution)) }
       let notice = answer.skipped ? "The run was skipped" : "The run was queued"
-      return .done("\(notice), because the previous run is still active.", at: visit.scheduleLink)
+      return .done("\(notice), because the previous run is still active.", at: context.scheduleLink)
     }
   }
 
-  static func skip(_ visit: RequestContext) async throws -> Form {
-    guard let due = Instant(stamp: visit.input["due"]) else {
+  static func skip(_ context: RequestContext) async throws -> Form {
+    guard let due = Instant(stamp: context.input["due"]) else {
       throw Failure.field("due", .fieldInvalid, "the URL does not contain a valid scheduled time")
     }
-    let isUndo = visit.input["undo"] == "true"
+    let isUndo = context.input["undo"] == "true"
     let verb = isUndo ? "Undo skip" : "Skip"
-    var form = form("\(isUndo ? "Restore" : verb) a scheduled run of", [], visit)
+    var form = form("\(isUndo ? "Restore" : verb) a scheduled run of", [], context)
     form.about = """
-      The run of <b>\(visit.name)</b> scheduled for <b>\(HTML.exactTime(due))</b> will \
+      The run of <b>\(context.name)</b> scheduled for <b>\(HTML.exactTime(due))</b> will \
       \(isUndo ? "take place" : "be skipped" as String). Other scheduled runs are not affected.
       """
-    form.command = CLICommand("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
+    form.command = CLICommand("schedule skip", context.schedulePath).option("at", due.stamp).flag(
       "undo", if: isUndo)
     // No single command can remove one run from "skip the next three".
-    if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
+    if isUndo, try await context.schedule().skipNext > 0 { form.command = nil }
     let notice =
-      "The run of \(visit.schedulePath) in \((due - visit.now).brief) will "
+      "The run of \(context.schedulePath) in \((due - context.now).brief) will "
       + (isUndo ? "run." : "be skipped.")
     return form.submits(verb, done: notice) { _ in
-      if isUndo { try await nameCountedSkips(visit) }
-      try await visit.perform(
+      if isUndo { try await nameCountedSkips(context) }
+      try await context.perform(
         Methods.ScheduleService.skipDueTimes,
-        SkipDueTimesRequest(schedule: visit.schedulePath, dueTimes: [due], undo: isUndo))
+        SkipDueTimesRequest(schedule: context.schedulePath, dueTimes: [due], undo: isUndo))
     }
   }
 
   /// Converts "skip the next N runs" to explicit times, so that one of them can be restored.
-  private static func nameCountedSkips(_ visit: RequestContext) async throws {
-    let schedule = try await visit.schedule()
+  private static func nameCountedSkips(_ context: RequestContext) async throws {
+    let schedule = try await context.schedule()
     guard schedule.skipNext > 0 else { return }
     let maximum = min(1_000, schedule.skipNext + UInt32(schedule.skippedTimes.count))
-    let times = try await SchedulePage.coming(schedule, maximum: maximum, visit).filter(\.skipped)
+    let times = try await SchedulePage.coming(schedule, maximum: maximum, context).filter(\.skipped)
       .compactMap(\.dueTime)
     guard !times.isEmpty else { return }
-    try await visit.perform(
+    try await context.perform(
       Methods.ScheduleService.skipDueTimes,
       SkipDueTimesRequest(schedule: schedule.id, dueTimes: times))
-    try await visit.perform(
+    try await context.perform(
       Methods.ScheduleService.skipDueTimes,
       SkipDueTimesRequest(schedule: schedule.id, count: schedule.skipNext, undo: true))
   }
 
-  static func backfill(_ visit: RequestContext) async throws -> Form {
-    guard visit.input["skip"].isEmpty else { return try await runExcluded(visit) }
+  static func backfill(_ context: RequestContext) async throws -> Form {
+    guard context.input["skip"].isEmpty else { return try await runExcluded(context) }
     let range = [
-      Field("range.start_time", "From", .moment, FormValues.text(of: visit.now - .hours(24)))
+      Field("range.start_time", "From", .moment, FormValues.text(of: context.now - .hours(24)))
         .required,
-      Field("range.end_time", "Until (exclusive)", .moment, FormValues.text(of: visit.now))
+      Field("range.end_time", "Until (exclusive)", .moment, FormValues.text(of: context.now))
         .required,
     ]
-    var form = form("Backfill", range, visit)
+    var form = form("Backfill", range, context)
     form.about =
       """
       Runs the job for each scheduled time in a past range, one after the other, whether or not \
       it ran at that time.
       """
-    let stored = try await visit.schedule()
-    let payload = Payload(try await visit.passwords(ofJob: stored.job).hiding(in: stored.payload))
+    let stored = try await context.schedule()
+    let payload = Payload(try await context.passwords(ofJob: stored.job).hiding(in: stored.payload))
     if !stored.payload.isEmpty {
       form.about += " Each run receives the schedule's values: \(payload.excerpt)"
     }
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
-    form.command = CLICommand("schedule backfill", visit.schedulePath).option("from", times[0])
+    form.command = CLICommand("schedule backfill", context.schedulePath).option("from", times[0])
       .option(
         "until", times[1])
-    return try await BulkForms.counted(form, "Run", of: "scheduled run", visit) {
+    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) {
       values, isDryRun in
       let range = TimeRange(
         startTime: try values.moment("range.start_time"),
         endTime: try values.moment("range.end_time"))
-      return try await visit.write(
+      return try await context.write(
         Methods.ScheduleService.backfillSchedule,
-        BackfillScheduleRequest(schedule: visit.schedulePath, range: range, validateOnly: isDryRun))
+        BackfillScheduleRequest(
+          schedule: context.schedulePath, range: range, validateOnly: isDryRun))
     }
   }
 
   /// Returns the form that runs the times of one exclusion. A backfill of their range would exclude
   /// them again.
-  private static func runExcluded(_ visit: RequestContext) async throws -> Form {
-    let skip = visit.input["skip"]
-    var form = form("Backfill", [.hidden("skip", skip)], visit)
+  private static func runExcluded(_ context: RequestContext) async throws -> Form {
+    let skip = context.input["skip"]
+    var form = form("Backfill", [.hidden("skip", skip)], context)
     form.about = "Runs the job for each scheduled time that was skipped, one after the other."
-    form.command = CLICommand("schedule backfill", visit.schedulePath).option("skip", skip)
-    return try await BulkForms.counted(form, "Run", of: "scheduled run", visit) { _, isDryRun in
-      try await visit.write(
+    form.command = CLICommand("schedule backfill", context.schedulePath).option("skip", skip)
+    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) { _, isDryRun in
+      try await context.write(
         Methods.ScheduleService.backfillSchedule,
-        BackfillScheduleRequest(schedule: visit.schedulePath, validateOnly: isDryRun, skip: skip))
+        BackfillScheduleRequest(schedule: context.schedulePath, validateOnly: isDryRun, skip: skip))
     }
   }
 
-  static func delete(_ visit: RequestContext) async throws -> Form {
-    let schedule = try await visit.schedule()
-    var form = form("Delete", [], visit)
-    let warning = await ScheduleEditor.overwriteWarning(forJob: schedule.job, visit)
+  static func delete(_ context: RequestContext) async throws -> Form {
+    let schedule = try await context.schedule()
+    var form = form("Delete", [], context)
+    let warning = await ScheduleEditor.overwriteWarning(forJob: schedule.job, context)
     form.about =
       """
       The schedule (\(schedule.when)) is deleted permanently. The job and its executions are \
@@ -176,9 +182,9 @@ enum ScheduleForms {
       """
     (form.destroys, form.version) = (true, schedule.version)
     form.command = CLICommand("schedule delete", schedule.path)
-    try await plan("will not take place", in: &form, visit)
+    try await plan("will not take place", in: &form, context)
     return form.submits("Delete") { values in
-      try await visit.perform(
+      try await context.perform(
         Methods.ScheduleService.deleteSchedule,
         DeleteScheduleRequest(schedule: schedule.id, expectedVersion: values.version))
       return .done("Deleted \(schedule.path).", at: .job(schedule.job))

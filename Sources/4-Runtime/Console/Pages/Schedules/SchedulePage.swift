@@ -15,15 +15,15 @@ enum SchedulePage {
     var action = HTML()
   }
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let schedule = try await visit.schedule()
-    let job: Job? = try await visit.readIfServed(
+  static func render(_ context: RequestContext) async throws -> Page {
+    let schedule = try await context.schedule()
+    let job: Job? = try await context.readIfServed(
       Methods.JobService.getJob, GetJobRequest(job: schedule.job))
-    let visit = visit.over(module: job?.module, queue: job?.queue, name: schedule.job)
-    let payload = try await visit.passwords(ofJob: schedule.job).hiding(in: schedule.payload)
-    let past = try await past(schedule, visit)
-    let coming = try await coming(schedule, maximum: 10, visit)
-    let preview: PreviewScheduleResponse? = try? await visit.read(
+    let context = context.over(module: job?.module, queue: job?.queue, name: schedule.job)
+    let payload = try await context.passwords(ofJob: schedule.job).hiding(in: schedule.payload)
+    let past = try await past(schedule, context)
+    let coming = try await coming(schedule, maximum: 10, context)
+    let preview: PreviewScheduleResponse? = try? await context.read(
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(schedule: schedule.id, count: 1))
     let time = HTML.timeStyle(for: coming.map(\.due))
@@ -33,7 +33,7 @@ enum SchedulePage {
         item.dueTime?.stamp ?? "",
         [
           time(item.due), item.badge, .text(item.note),
-          item.skipButton(visit),
+          item.skipButton(context),
         ])
     }
     var behind = Table("past", ["Time", "State", .init("Details", .wide), .actions])
@@ -46,11 +46,11 @@ enum SchedulePage {
         ])
     }
     let actions = [
-      visit.button("Run now…", schedule.link / "trigger"),
-      schedule.pause == nil ? SchedulesPage.pauseButton(schedule, visit) : "",
-      visit.button("Edit…", schedule.link / "edit"),
-      visit.button("Backfill…", schedule.link / "backfill"),
-      visit.button("Delete…", schedule.link / "delete"),
+      context.button("Run now…", schedule.link / "trigger"),
+      schedule.pause == nil ? SchedulesPage.pauseButton(schedule, context) : "",
+      context.button("Edit…", schedule.link / "edit"),
+      context.button("Backfill…", schedule.link / "backfill"),
+      context.button("Delete…", schedule.link / "delete"),
     ]
     let runs = Link.executions(
       where: FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name))
@@ -68,8 +68,8 @@ enum SchedulePage {
           .paused, schedule.standstill,
           actions: schedule.pause == nil
             ? ""
-            : SchedulesPage.pauseButton(schedule, visit)
-              + visit.permanenceButton(schedule.pause, form: schedule.link / "pause")),
+            : SchedulesPage.pauseButton(schedule, context)
+              + context.permanenceButton(schedule.pause, form: schedule.link / "pause")),
         .warnings(schedule.warnings), strip(past, coming),
         .section(
           "History", aside: .link("View all executions", runs),
@@ -93,7 +93,7 @@ enum SchedulePage {
     return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
   }
 
-  static func coming(_ schedule: Schedule, maximum: UInt32, _ visit: RequestContext) async throws
+  static func coming(_ schedule: Schedule, maximum: UInt32, _ context: RequestContext) async throws
     -> [ForecastResponse.Item]
   {
     // A forecast omits paused and disabled schedules, unless the filter selects them explicitly.
@@ -101,33 +101,35 @@ enum SchedulePage {
       FilterText.term("job", schedule.job), FilterText.term("name", schedule.name),
       "paused = \(schedule.pause != nil)", "enabled = \(schedule.enabled != false)",
     ])
-    let forecast: ForecastResponse? = try await visit.readIfServed(
+    let forecast: ForecastResponse? = try await context.readIfServed(
       Methods.ScheduleService.forecast,
       ForecastRequest(
-        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: maximum
+        range: TimeRange(endTime: context.now + .hours(24 * 1_000)), filter: filter,
+        pageSize: maximum
       ))
     return forecast?.items ?? []
   }
 
   /// Returns the past runs and skips, newest first.
-  private static func past(_ schedule: Schedule, _ visit: RequestContext) async throws -> [Decision]
+  private static func past(_ schedule: Schedule, _ context: RequestContext) async throws
+    -> [Decision]
   {
-    let runs = try await visit.executions(
+    let runs = try await context.executions(
       FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name),
       maximum: maxPast)
-    let skips: ListSkipsResponse? = try await visit.readIfServed(
+    let skips: ListSkipsResponse? = try await context.readIfServed(
       Methods.ScheduleService.listSkips, ListSkipsRequest(pageSize: maxPast, schedule: schedule.id)
     )
     var backfills: [String] = []
     if skips?.skips.contains(where: { !$0.madeUpBy.isEmpty }) == true {
-      let list: ListOperationsResponse? = try await visit.readIfServed(
+      let list: ListOperationsResponse? = try await context.readIfServed(
         Methods.OperationService.listOperations,
         ListOperationsRequest(pageSize: 100, filter: FilterText.term("subject", schedule.path)))
       backfills = list?.operations.map(\.id) ?? []
     }
     let all =
       runs.executions.map(decision)
-      + (skips?.skips ?? []).map { decision($0, of: schedule, backfills: backfills, visit) }
+      + (skips?.skips ?? []).map { decision($0, of: schedule, backfills: backfills, context) }
     return Array(all.sorted { $0.time > $1.time }.prefix(Int(maxPast)))
   }
 
@@ -149,7 +151,7 @@ enum SchedulePage {
   }
 
   static func decision(
-    _ skip: Skip, of schedule: Schedule, backfills: [String] = [], _ visit: RequestContext
+    _ skip: Skip, of schedule: Schedule, backfills: [String] = [], _ context: RequestContext
   ) -> Decision {
     let start = skip.range?.startTime ?? .epoch
     let end = skip.range?.endTime ?? start
@@ -191,7 +193,7 @@ enum SchedulePage {
       key: "skip \(start.stamp)", time: start,
       badge: skip.reason == .missed
         ? Badge.html("MISSED", .warning) : Badge.html("SKIPPED", .quiet), story: story,
-      action: isWhollyOpen ? visit.button("Run missed…", backfill) : "")
+      action: isWhollyOpen ? context.button("Run missed…", backfill) : "")
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {

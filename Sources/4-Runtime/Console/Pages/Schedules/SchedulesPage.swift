@@ -36,8 +36,8 @@ extension RequestContext {
 enum SchedulesPage {
   static let example = "Search, such as backup 02:00, or enter a filter"
 
-  static func render(_ visit: RequestContext) async throws -> Page {
-    let catalog = try await ScheduleCatalog(visit)
+  static func render(_ context: RequestContext) async throws -> Page {
+    let catalog = try await ScheduleCatalog(context)
     let groups: [(key: String, title: String, schedules: [Schedule])] = [
       ("", "All", catalog.schedules),
       (
@@ -50,26 +50,26 @@ enum SchedulesPage {
         }
       ),
     ]
-    let group = groups.first { $0.key == visit.input["only"] } ?? groups[0]
+    let group = groups.first { $0.key == context.input["only"] } ?? groups[0]
     let tabs = groups.map { one -> (HTML, Link, Bool) in
       (
         "\(one.title) \(HTML.muted(.text(one.schedules.count.grouped)))",
-        visit.here.with("page", "").with("only", one.key), one.key == group.key
+        context.here.with("page", "").with("only", one.key), one.key == group.key
       )
     }
-    let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
+    let order = context.input["order"].isEmpty ? "name" : context.input["order"]
     let schedules = group.schedules.map {
       $0.forJob(isDisabled: catalog.jobs[$0.job]?.disabled == true)
     }
     let all = sorted(schedules, Table.Order(order), catalog.jobs)
     let shown = all.dropFirst(max(0, Int(catalog.listing.pageToken) ?? 0)).prefix(
       Int(Listing.pageSize))
-    var table = table(Array(shown), visit, jobs: catalog.jobs)
-    table.order = (order, visit.here)
+    var table = table(Array(shown), context, jobs: catalog.jobs)
+    table.order = (order, context.here)
     table.ticks(
       name: TickedSchedules.parameter,
       actions: [("Pause…", .schedules / "-" / "pause"), ("Resume…", .schedules / "-" / "resume")],
-      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
+      kept: [Parameters.Pair(name: Form.backName, value: context.here.text)])
     let nothing = catalog.listing.nothing(
       "schedule",
       otherwise: group.key.isEmpty
@@ -78,10 +78,10 @@ enum SchedulesPage {
     return Page(
       "Schedules", refresh: 5,
       [
-        heading(visit),
+        heading(context),
         #"<div class="schedule-search">\#(search)</div>"#,
         .warnings(catalog.remarks), table.html(ifEmpty: nothing),
-        pager(shown.indices, of: all.count, visit),
+        pager(shown.indices, of: all.count, context),
       ])
   }
 
@@ -111,8 +111,8 @@ enum SchedulesPage {
         "\((rows.lowerBound + 1).grouped) to \(rows.upperBound.grouped) of \(total.of(noun))")
   }
 
-  private static func pager(_ rows: Range<Int>, of total: Int, _ visit: RequestContext) -> HTML {
-    func page(_ first: Int) -> Link { visit.here.with("page", first > 0 ? String(first) : "") }
+  private static func pager(_ rows: Range<Int>, of total: Int, _ context: RequestContext) -> HTML {
+    func page(_ first: Int) -> Link { context.here.with("page", first > 0 ? String(first) : "") }
     return """
       <p class="pager" id="pager">\(extent(rows, of: total, "schedule"))\
       \(if: rows.lowerBound > 0, .link("Previous page", page(rows.lowerBound - Int(Listing.pageSize))))\
@@ -120,10 +120,10 @@ enum SchedulesPage {
       """
   }
 
-  static func heading(_ visit: RequestContext) -> HTML {
-    let isForecast = visit.here.segments == Link.forecast.segments
-    let new = visit.button("New schedule…", .schedules / "-" / "new", isMain: true)
-    return .heading("Schedules", actions: [FreezePages.button(visit), new])
+  static func heading(_ context: RequestContext) -> HTML {
+    let isForecast = context.here.segments == Link.forecast.segments
+    let new = context.button("New schedule…", .schedules / "-" / "new", isMain: true)
+    return .heading("Schedules", actions: [FreezePages.button(context), new])
       + tabs(isForecast ? .forecast : .schedules)
   }
 
@@ -135,7 +135,7 @@ enum SchedulesPage {
   }
 
   static func table(
-    _ schedules: [Schedule], _ visit: RequestContext, jobs: [String: JobSummary] = [:]
+    _ schedules: [Schedule], _ context: RequestContext, jobs: [String: JobSummary] = [:]
   )
     -> Table
   {
@@ -150,7 +150,7 @@ enum SchedulesPage {
       ])
     for schedule in schedules {
       let job = jobs[schedule.job]
-      let visit = visit.over(job: schedule.job, job)
+      let context = context.over(job: schedule.job, job)
       let skips = Int(schedule.skipNext) + schedule.skippedTimes.count
       let remarks = HTML.line(
         schedule.when, schedule.standstill,
@@ -168,15 +168,15 @@ enum SchedulesPage {
           .link(schedule.title, schedule.link), .text(job?.module ?? ""), remarks,
           job.map { RunBars.html($0.runs) } ?? "", last ?? "",
           .nextRun(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped),
-          pauseButton(schedule, visit),
-        ], canTick: visit.may(.operator))
+          pauseButton(schedule, context),
+        ], canTick: context.may(.operator))
     }
     return table
   }
 
-  static func pauseButton(_ schedule: Schedule, _ visit: RequestContext) -> HTML {
+  static func pauseButton(_ schedule: Schedule, _ context: RequestContext) -> HTML {
     schedule.pause == nil
-      ? visit.formButton("Pause…", schedule.link / "pause")
-      : visit.post("Resume", schedule.link / "resume")
+      ? context.formButton("Pause…", schedule.link / "pause")
+      : context.post("Resume", schedule.link / "resume")
   }
 }
