@@ -199,7 +199,7 @@ add(
     // In this layer, so that the replicated state cannot depend on the version of libyaml.
     module("YAML", ["CYaml", "Messages", "Units"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
-    module("Notices", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
+    module("Notifications", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module(
       "OpenID",
       [
@@ -230,7 +230,8 @@ add(
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
-        "Certificates", "Functions", "Telemetry", "Notices", "OpenID", "Sealing", "Units", "YAML",
+        "Certificates", "Functions", "Telemetry", "Notifications", "OpenID", "Sealing", "Units",
+        "YAML",
         "Curl", deque,
         logging,
       ]
@@ -401,7 +402,7 @@ add(
         http1,
       ] + nio),
     tests("FunctionsTests", ["TestKit", "Functions", "Sandbox", "Units"]),
-    tests("NoticesTests", ["Notices", "Messages", "Units"]),
+    tests("NotificationsTests", ["Notifications", "Messages", "Units"]),
     tests(
       "OpenIDTests",
       [
@@ -438,7 +439,8 @@ add(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notices", "Sealing", "Units", logging,
+        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notifications", "Sealing", "Units",
+        logging,
         metrics,
         "NetworkTestKit", "NodeTestKit",
       ] + nio),

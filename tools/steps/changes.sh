@@ -25,7 +25,7 @@ watched_paths=(
   'bucket: '{Sources/3-IO/Curl,Sources/{2-Core/StateMachine/Runs,4-Runtime/Services}/LogArchive,Tests/InteropTests/bucket}
   'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker}}
   'conformance: '{Tests/{ConformanceTests,4-Runtime/ScriptedWorker},tools/conformance}
-  'notices: '{Sources/3-IO/Notices,Tests/InteropTests/notices}
+  'notices: '{Sources/3-IO/Notifications,Tests/InteropTests/notices}
   'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
   'package: '{cluster/{package,container},tools/package,Tests/PackageTests}

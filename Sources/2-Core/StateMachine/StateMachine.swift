@@ -58,7 +58,7 @@ public struct StateMachine: Sendable {
   var consumers = ConsumerTable()
   var secrets = SecretTable()
   var pools = ResourceTable<PoolState>()
-  var noticeState = NoticeState()
+  var notificationState = NotificationState()
   var idempotency = IdempotencyWindow()
   var deadLetters = DeadLetterTable()
   var roots = RootTable()

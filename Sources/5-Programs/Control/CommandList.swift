@@ -18,7 +18,7 @@ package enum CommandList {
       CommandGroup(
         name: "Setting up jobs",
         subcommands: [
-          importing, SecretCommand.self, NoticeCommand.self, module,
+          importing, SecretCommand.self, NotificationCommand.self, module,
           CalendarCommand.self,
         ]),
       CommandGroup(

@@ -128,8 +128,8 @@ extension Leader {
   mutating func notify(error: String? = nil, isRejected: Bool = false) {
     for recipient in machine.dueRecipients(at: clock) {
       if let seal = machine.planMessage(for: recipient) { propose(.sealNotices, seal.encoded()) }
-      guard let message = machine.outgoingNotices(for: recipient) else { continue }
-      var settle = SettleNoticesCommand(message)
+      guard let message = machine.outgoingNotifications(for: recipient) else { continue }
+      var settle = SettleNotificationsCommand(message)
       (settle.error, settle.isRejected) = (error, isRejected)
       if error != nil { settle.retryAfter = .seconds(20) }
       // The second command is void.

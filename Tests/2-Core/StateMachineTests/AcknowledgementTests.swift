@@ -37,11 +37,11 @@ import Units
     node.idle(for: .hours(50))
     let shown = try #require(list(node).incidents.first)
     #expect([shown.job, shown.acknowledgedBy, shown.note] == ["a", "ann", "ordered"])
-    #expect(shown.summary.contains("failed") && node.listedNotices().count == 1)
+    #expect(shown.summary.contains("failed") && node.listedNotifications().count == 1)
     request.undo = true
     #expect(node.send(.acknowledgeIncident, request).message(Incident.self)?.acknowledgedBy == "")
     node.idle(for: .hours(25))
-    #expect(node.listedNotices().last?.reminder == true)
+    #expect(node.listedNotifications().last?.reminder == true)
   }
 
   @Test func incidentOfAJobShowsTheSilenceOfTheHostOnWhichItFailed() {
@@ -51,7 +51,8 @@ import Units
     node.send(.createSilence, CreateSilenceRequest(silence: silence))
     node.runOnce("own", succeeds: false)
     let shown = list(node, ListIncidentsRequest(host: "db1")).incidents
-    #expect(shown.map(\.silenceEndTime) == [silence.untilTime] && node.listedNotices().isEmpty)
+    #expect(
+      shown.map(\.silenceEndTime) == [silence.untilTime] && node.listedNotifications().isEmpty)
   }
 
   @Test func pagesMissNoIncidentWhenAnEarlierOneEnds() throws {

@@ -90,12 +90,12 @@ import Units
     #expect(node.records(.audit).count == audited + 1)
   }
 
-  @Test func noticeAsksForApproval() {
+  @Test func notificationAsksForApproval() {
     var node = SingleNode.notifying()
     let job = Job(name: "a", approval: Approval(by: .operator))
     node.send(.updateJob, UpdateJobRequest(job: job, updateMask: ["approval"]))
     node.approve(node.enqueue("a")?.text ?? "")
     for grant in node.startAll() { node.complete(grant) }
-    #expect(node.listedNotices().map(\.kind) == [.approvalWanted])
+    #expect(node.listedNotifications().map(\.kind) == [.approvalWanted])
   }
 }

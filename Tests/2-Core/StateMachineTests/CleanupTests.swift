@@ -285,7 +285,7 @@ import Units
     #expect(health?.detail == "CLEANUP" && health?.step == "end" && health?.host == "h")
     #expect(node.alerts == ["late"])
     node.idle(for: .minutes(5))
-    #expect(node.listedNotices().contains { $0.health?.detail == "CLEANUP" })
+    #expect(node.listedNotifications().contains { $0.health?.detail == "CLEANUP" })
   }
 
   @Test mutating func hostThatIsLostDuringAStepIsReportedAsAFailure() throws {

@@ -59,7 +59,7 @@ import Units
     #expect(site.see([down], rounds: 12) == 1)
     #expect(site.see([], rounds: 1) == 0)
     #expect(site.see([], rounds: 3) == 1)
-    #expect(site.node.listedNotices().map(\.kind) == [.cluster, .recovered])
+    #expect(site.node.listedNotifications().map(\.kind) == [.cluster, .recovered])
   }
 
   @Test func aNewLeaderReportsOnlyWhatHasWorsened() {
@@ -114,7 +114,7 @@ import Units
     site.see([expiring], rounds: 3)
     site.name(["root@b"])
     site.see([expiring], rounds: 1)
-    #expect(site.node.listedNotices().map(\.recipient) == ["all@b", "root@b"])
+    #expect(site.node.listedNotifications().map(\.recipient) == ["all@b", "root@b"])
   }
 
   @Test func operatorsGetTheAlertsOfJobsWithoutRecipients() throws {
@@ -125,7 +125,7 @@ import Units
     site.name(["root@b"])
     site.node.idle(for: .minutes(1))
     site.node.runOnce(succeeds: false)
-    let sent = site.node.listedNotices().map { "\($0.job) \($0.recipient)" }
+    let sent = site.node.listedNotifications().map { "\($0.job) \($0.recipient)" }
     #expect(sent == ["orphan root@b", "a \(SingleNode.ops)"])
     #expect(try site.node.reloaded().jobsWithoutRecipients.isEmpty)
   }
@@ -190,7 +190,8 @@ import Units
   func operatorsGetAnAlertThatReachesNobodyElse(recipients: [String]) throws {
     var site = Site()
     func passedOn() -> [NotifyPolicy.Kind] {
-      site.node.listedNotices().filter { $0.job == "b" && $0.recipient == "root@b" }.map(\.kind)
+      site.node.listedNotifications().filter { $0.job == "b" && $0.recipient == "root@b" }.map(
+        \.kind)
     }
     site.node.job("b", notify: NotifyPolicy(to: recipients))
     site.node.runOnce("b", succeeds: false)
@@ -211,6 +212,7 @@ import Units
       site.see([], rounds: 6)
       #expect(site.node.machine.openFindings.first?.message.contains(error) == true)
     }
-    #expect(site.node.listedNotices().filter { $0.kind == .cluster }.map(\.recipient) == ["root@b"])
+    #expect(
+      site.node.listedNotifications().filter { $0.kind == .cluster }.map(\.recipient) == ["root@b"])
   }
 }

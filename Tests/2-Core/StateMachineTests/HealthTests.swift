@@ -36,7 +36,7 @@ extension SingleNode {
     var kinds: [NotifyPolicy.Kind] = []
     while let message = sealMessage(for: recipient) {
       settleMessage(message)
-      kinds += message.notices.map(\.kind)
+      kinds += message.notifications.map(\.kind)
     }
     return kinds
   }
@@ -83,7 +83,7 @@ extension SingleNode {
     try node.continueReloaded()
     #expect(node.health().reason == .runsSkipped && node.health().count == 3)
     for _ in 0..<20 { node.fireSchedule() }
-    #expect(node.listedNotices().map(\.count) == [1] && node.sent() == [.didNotStart])
+    #expect(node.listedNotifications().map(\.count) == [1] && node.sent() == [.didNotStart])
   }
 
   @Test func nightlyJobIsOverdueAtItsFirstSkippedRun() {
@@ -188,7 +188,7 @@ extension SingleNode {
     node.tick(after: .seconds(1))
     #expect(node.health(of: "flow").reason == .noWorker && node.health(of: "flow").step == "step")
     node.idle(for: .minutes(16))
-    #expect(node.listedNotices().map(\.job) == ["flow"])
+    #expect(node.listedNotifications().map(\.job) == ["flow"])
   }
 
   @Test func flowReportsTheApprovalAndTheFailureOfItsStep() throws {
@@ -202,13 +202,14 @@ extension SingleNode {
     }
     _ = node.enqueue("flow")
     node.tick(after: .seconds(1))
-    let step = try #require(node.listedNotices().first).execution
+    let step = try #require(node.listedNotifications().first).execution
     #expect(node.sent() == [.approvalWanted])
     node.send(.approveExecution, ApproveExecutionRequest(execution: step))
     node.fail(try #require(node.startAll().first))
     try node.continueReloaded()
-    let notice = try #require(node.listedNotices().last)
-    #expect(notice.job == "flow" && notice.execution == step && notice.attempt == 1)
+    let notification = try #require(node.listedNotifications().last)
+    #expect(
+      notification.job == "flow" && notification.execution == step && notification.attempt == 1)
     #expect(node.health(of: "flow").message == "The last run failed in step 'step' on w: no.")
   }
 
@@ -228,7 +229,7 @@ extension SingleNode {
       node.send(.updateNoticeChannel, UpdateNoticeChannelRequest(channel: channel))
     }
     node.idle(for: .seconds(1))
-    #expect(node.listedNotices().filter { $0.recipient == "new@b" }.map(\.error) == ["no"])
+    #expect(node.listedNotifications().filter { $0.recipient == "new@b" }.map(\.error) == ["no"])
     #expect(node.sent() == (change == "subscription" ? [.failed] : []))
   }
 
@@ -248,11 +249,11 @@ extension SingleNode {
     node.runOnce(succeeds: false)
     #expect(node.sent() == [.failed])
     node.idle(for: .hours(9))
-    #expect(node.listedNotices().last.map { $0.reminder && $0.count == 2 } == true)
+    #expect(node.listedNotifications().last.map { $0.reminder && $0.count == 2 } == true)
     node.runOnce(succeeds: true)
     #expect(node.sent() == [.failed, .recovered])
     node.idle(for: .hours(25))
-    #expect(node.sent() == [] && node.machine.soonestNoticeCheck == nil)
+    #expect(node.sent() == [] && node.machine.soonestNotificationCheck == nil)
   }
 
   @Test(arguments: [false, true])

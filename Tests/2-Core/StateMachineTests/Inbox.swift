@@ -7,7 +7,7 @@ import Units
 /// A node whose messages are delivered as soon as they are due.
 struct Inbox {
   var node: SingleNode
-  var received: [(time: Instant, notices: [JobNotice])] = []
+  var received: [(time: Instant, notifications: [JobNotice])] = []
 
   init(
     version: UInt32 = StateMachine.newestVersion, _ change: (inout NotifyPolicy) -> Void = { _ in }
@@ -15,21 +15,21 @@ struct Inbox {
     node = .notifying(version: version, change)
   }
 
-  var last: JobNotice? { received.last?.notices.last }
+  var last: JobNotice? { received.last?.notifications.last }
 
   /// Lets time pass, and returns the kind of the last notification in each message that arrives.
   @discardableResult
   mutating func wait(_ duration: TimeSpan = .minutes(2)) -> [NotifyPolicy.Kind] {
     let (end, before) = (node.clock + duration, received.count)
     while node.clock < end {
-      let due = node.machine.noticeState.outboxes.byRecipient.compactMap {
+      let due = node.machine.notificationState.outboxes.byRecipient.compactMap {
         node.machine.due($1, of: $0)
       }
-      let next = min(end, due.min() ?? end, node.machine.soonestNoticeCheck ?? end)
+      let next = min(end, due.min() ?? end, node.machine.soonestNotificationCheck ?? end)
       node.idle(for: max(next - node.clock, .milliseconds(1)))
-      for message in node.deliverMessages() { received.append((node.clock, message.notices)) }
+      for message in node.deliverMessages() { received.append((node.clock, message.notifications)) }
     }
-    return received[before...].compactMap { $0.notices.last?.kind }
+    return received[before...].compactMap { $0.notifications.last?.kind }
   }
 
   @discardableResult

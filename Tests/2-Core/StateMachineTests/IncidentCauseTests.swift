@@ -36,12 +36,13 @@ import Units
       inbox.wait(.seconds(30))
     }
     #expect(inbox.node.alerts.starts(with: ["late", "slow", "failing"]))
-    #expect(inbox.received.compactMap(\.notices.last?.kind) == [.didNotStart, .ranTooLong])
+    #expect(inbox.received.compactMap(\.notifications.last?.kind) == [.didNotStart, .ranTooLong])
     // The last hung run must end before another one can fail.
     for _ in 0..<15 { inbox.node.tick(after: .minutes(1)) }
     #expect(inbox.wait().isEmpty)
     inbox.fail("another cause")
-    #expect(inbox.received.dropFirst(2).flatMap(\.notices).map(\.error).contains("another cause"))
+    #expect(
+      inbox.received.dropFirst(2).flatMap(\.notifications).map(\.error).contains("another cause"))
   }
 
   @Test func everyFailureThatPausesAResumedScheduleIsAnnounced() {
@@ -79,7 +80,9 @@ import Units
     #expect(inbox.node.machine.openIncidents.map { $0.id.hasPrefix(id) } == [true])
     #expect(inbox.wait(.hours(25)).count == 1)
     #expect(
-      inbox.received.allSatisfy { Set($0.notices.map(\.job)).isSuperset(of: ["b", "c", "d"]) })
+      inbox.received.allSatisfy {
+        Set($0.notifications.map(\.job)).isSuperset(of: ["b", "c", "d"])
+      })
   }
 
   @Test(arguments: [(1, "outage/cluster"), (2, "disk/n")])
@@ -190,7 +193,7 @@ import Units
       inbox.wait()
     }
     #expect(inbox.received.count == 1)
-    let silence = try #require(inbox.node.machine.noticeState.silences.all.first)
+    let silence = try #require(inbox.node.machine.notificationState.silences.all.first)
     inbox.node.send(.deleteSilence, DeleteSilenceRequest(silence: silence.id.text))
     #expect(inbox.wait() == [.failed])
     #expect(inbox.last?.incident?.afterSilence == true)
@@ -225,7 +228,7 @@ import Units
     inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "hosts/db1"))
     inbox.strand("second", on: "db1")
     inbox.wait(.hours(27))
-    #expect(inbox.received.flatMap(\.notices).map(\.job) == ["first", "second"])
+    #expect(inbox.received.flatMap(\.notifications).map(\.job) == ["first", "second"])
   }
 
   @Test(arguments: ["schedule", "job", "queue", "freeze"])
@@ -254,7 +257,7 @@ import Units
     var inbox = Inbox()
     #expect(inbox.fail() == [.failed])
     inbox.node.tick(after: .hours(720))
-    #expect(inbox.node.machine.noticeState.outboxes.undeliveredCount == 1)
+    #expect(inbox.node.machine.notificationState.outboxes.undeliveredCount == 1)
     try inbox.node.rewind(by: .hours(700))
     #expect(inbox.wait(.hours(3)).isEmpty)
     #expect(inbox.wait(.hours(2)) == [.failed])
@@ -298,7 +301,7 @@ import Units
     #expect(inbox.node.machine.openIncident("disk/n1")?.acknowledgement != nil)
     inbox.received = []
     _ = inbox.change { $0.raise(finding, &$1) }
-    #expect(inbox.received.flatMap(\.notices).map(\.kind).contains(.cluster))
+    #expect(inbox.received.flatMap(\.notifications).map(\.kind).contains(.cluster))
     #expect(inbox.node.machine.openIncident("disk/n1")?.acknowledgement == nil)
   }
 

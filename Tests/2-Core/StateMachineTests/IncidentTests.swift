@@ -15,7 +15,8 @@ import Units
     #expect(inbox.node.alerts.count == 6 && inbox.node.machine.openIncidents.map(\.id) == ["job/a"])
     #expect(inbox.wait(.hours(23)) == [])
     #expect(inbox.wait(.hours(2)) == [.recovered])
-    #expect(inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNoticeCheck == nil)
+    #expect(
+      inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNotificationCheck == nil)
   }
 
   /// The job never goes a day without a failure, so all failures belong to one incident.
@@ -94,10 +95,10 @@ import Units
       inbox.wait(.minutes(25))
     }
     try inbox.node.continueReloaded()
-    #expect(inbox.received.map(\.notices.count) == [1, 2])
+    #expect(inbox.received.map(\.notifications.count) == [1, 2])
     #expect(inbox.node.machine.openIncidents.map { "\($0.id) \($0.jobs.count)" } == ["hosts/db1 6"])
     #expect(inbox.wait(.hours(24)) == [.didNotStart])
-    #expect(inbox.received.last?.notices.count == 6 && inbox.last?.incident?.jobCount == 6)
+    #expect(inbox.received.last?.notifications.count == 6 && inbox.last?.incident?.jobCount == 6)
 
     inbox.strand("other", on: "db2")
     #expect(inbox.wait(.minutes(16)) == [.didNotStart])
@@ -107,7 +108,8 @@ import Units
       inbox.wait(.minutes(5))
     }
     #expect(inbox.received.count == 5)
-    #expect(inbox.received.last?.notices.map(\.kind) == Array(repeating: .recovered, count: 6))
+    #expect(
+      inbox.received.last?.notifications.map(\.kind) == Array(repeating: .recovered, count: 6))
   }
 
   @Test func fleetRunThatGivesUpOnAHostJoinsItsIncident() {
@@ -121,7 +123,7 @@ import Units
     node.send(.closeSession, CloseSessionRequest(), session: session)
     for grant in node.startAll() { node.complete(grant) }
     for _ in 0..<10 { node.tick(after: .minutes(1)) }
-    #expect(node.listedNotices().map(\.kind) == [.failed])
+    #expect(node.listedNotifications().map(\.kind) == [.failed])
     #expect(node.machine.openIncidents.map(\.id) == ["hosts/web2"])
   }
 
@@ -181,7 +183,7 @@ import Units
     let sent = inbox.change { $0.endFinding(key: "disk/n1", &$1) }
     #expect(sent == [.recovered] && inbox.node.machine.openFindings.isEmpty)
     #expect(inbox.wait(.hours(25)) == [])
-    #expect(inbox.node.machine.noticeState.incidents.memoryLines.isEmpty)
+    #expect(inbox.node.machine.notificationState.incidents.memoryLines.isEmpty)
   }
 
   @Test(arguments: [UInt32(9), 10]) func alertThatIsOpenAtTheUpgradeCarriesOver(version: UInt32)
@@ -215,7 +217,7 @@ import Units
     inbox.wait(.minutes(150))
     inbox.strand("quiet", on: "db1")
     inbox.wait(.hours(1))
-    #expect(inbox.received.last?.notices.map(\.job) == ["loud", "quiet"])
+    #expect(inbox.received.last?.notifications.map(\.job) == ["loud", "quiet"])
   }
 
   @Test(arguments: [false, true])
@@ -230,8 +232,9 @@ import Units
     }
     try inbox.node.continueReloaded()
     inbox.wait(.hours(23))
-    #expect(inbox.received.map { $0.notices.map(\.job).sorted() } == [["old"], ["new", "old"]])
-    #expect(inbox.received.flatMap(\.notices).filter(\.reminder).map(\.job) == ["old"])
+    #expect(
+      inbox.received.map { $0.notifications.map(\.job).sorted() } == [["old"], ["new", "old"]])
+    #expect(inbox.received.flatMap(\.notifications).filter(\.reminder).map(\.job) == ["old"])
   }
 
   @Test func recoveryBelongsToTheIncidentThatHeldItBack() {
@@ -250,7 +253,7 @@ import Units
     #expect(inbox.wait() == [])
     for grant in grants where grant.jobName == "other" { inbox.node.complete(grant) }
     #expect(inbox.wait() == [.recovered])
-    #expect(inbox.received.last?.notices.map(\.incident?.id) == ["hosts/db1", "hosts/db1"])
+    #expect(inbox.received.last?.notifications.map(\.incident?.id) == ["hosts/db1", "hosts/db1"])
   }
 
   @Test func jobsOfAFlappingHostRecoverInOneMessage() throws {
@@ -267,19 +270,22 @@ import Units
     }
     try inbox.node.continueReloaded()
     #expect(inbox.wait(.hours(50)) == [.recovered])
-    #expect(inbox.received.map(\.notices.count) == [3, 3, 3, 3])
-    #expect(inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNoticeCheck == nil)
+    #expect(inbox.received.map(\.notifications.count) == [3, 3, 3, 3])
+    #expect(
+      inbox.node.records(.incident).isEmpty && inbox.node.machine.soonestNotificationCheck == nil)
   }
 
   @Test func hugeIncidentFitsInOneMessage() {
     var (table, output) = (OutboxTable(), ApplyOutput())
     for count in UInt32(1)...1_100 {
-      var notice = JobNotice(kind: .didNotStart, jobId: "\(count)")
-      (notice.count, notice.incident) = (1, NoticeIncident(id: "hosts/db1", jobCount: count))
-      table.add(notice, for: SingleNode.ops, at: .epoch, &output)
+      var notification = JobNotice(kind: .didNotStart, jobId: "\(count)")
+      (notification.count, notification.incident) = (
+        1, NoticeIncident(id: "hosts/db1", jobCount: count)
+      )
+      table.add(notification, for: SingleNode.ops, at: .epoch, &output)
     }
     #expect(table.undeliveredCount <= OutboxTable.maxPerMessage)
-    #expect(table.notices.values.map(\.count).reduce(0, +) == 1_100)
+    #expect(table.notifications.values.map(\.count).reduce(0, +) == 1_100)
   }
 
   @Test(arguments: [false, true], [false, true])

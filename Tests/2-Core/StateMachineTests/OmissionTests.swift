@@ -17,7 +17,7 @@ import Units
 
   private mutating func notified() -> [JobHealth.Reason] {
     node.idle(for: .minutes(1))
-    return node.listedNotices().compactMap(\.health?.reason)
+    return node.listedNotifications().compactMap(\.health?.reason)
   }
 
   /// Runs a job on all hosts, two days after `h2` has left.
@@ -128,7 +128,7 @@ import Units
       PlanWindowCommand(queue: "default", number: version, zones: .zero, plan: plan).encoded())
     if start == "after the window" { #expect(node.startAll().count == 1) }
     node.fireSchedule(after: .hours(1))
-    let misses = node.machine.noticeState.watches[node.machine.allSchedules[0].job].misses
+    let misses = node.machine.notificationState.watches[node.machine.allSchedules[0].job].misses
     #expect(misses.map(\.isOverdue) == [start == "before the window"])
   }
 
@@ -151,7 +151,7 @@ import Units
     #expect(try node.runRound() == ["h1"])
     #expect(try problems().map { "\($0.host) \($0.count)" } == ["h2 1"])
     #expect(notified().contains(.hostLeftOut))
-    #expect(node.listedNotices().allSatisfy { $0.kind != .recovered })
+    #expect(node.listedNotifications().allSatisfy { $0.kind != .recovered })
     node.forget("h2")
     #expect(try problems().isEmpty)
   }

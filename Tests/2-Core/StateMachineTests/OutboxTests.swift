@@ -16,7 +16,7 @@ import Units
       #expect(node.deliverMessages().isEmpty)
     }
     node.idle(for: .seconds(3))
-    #expect(node.deliverMessages().map(\.notices.count) == [500])
+    #expect(node.deliverMessages().map(\.notifications.count) == [500])
   }
 
   @Test(arguments: [(Int64(1), 4), (5, 7)])
@@ -41,8 +41,8 @@ import Units
     node.idle(for: .seconds(3))
     for _ in 0..<2 { node.settleMessage(first, error: "550 no") }
     #expect(node.deliverMessages().map(\.seal.recipient) == ["z@b"])
-    #expect(node.listedNotices().first.map { "\($0.tries) \($0.lastError)" } == "1 550 no")
-    #expect(node.machine.noticeStatistics.blocked.map(\.recipient) == [SingleNode.ops])
+    #expect(node.listedNotifications().first.map { "\($0.tries) \($0.lastError)" } == "1 550 no")
+    #expect(node.machine.notificationStatistics.blocked.map(\.recipient) == [SingleNode.ops])
 
     node.send(.deleteJob, DeleteJobRequest(job: "a"))
     node.tick(after: .hours(10_000))
@@ -50,11 +50,11 @@ import Units
     node.propose(.sealNotices, first.seal.encoded())
     try node.continueReloaded()
     let again = node.deliverMessages()
-    #expect(again.map(\.id) == [first.id] && again.first?.notices == first.notices)
-    #expect(node.deliverMessages().flatMap(\.notices).map(\.kind) == [.recovered])
+    #expect(again.map(\.id) == [first.id] && again.first?.notifications == first.notifications)
+    #expect(node.deliverMessages().flatMap(\.notifications).map(\.kind) == [.recovered])
   }
 
-  @Test func noticesWaitForTheirChannelAndForTheRelease() throws {
+  @Test func notificationsWaitForTheirChannelAndForTheRelease() throws {
     var node = SingleNode.notifying { $0.to = ["team", "typo"] }
     let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
     #expect(job?.warnings.count { $0.contains("there is no channel") } == 2)
@@ -68,7 +68,7 @@ import Units
     #expect(node.sealMessage(for: "a@b") == nil && node.deliverMessages().isEmpty)
     node.send(.release, ReleaseRequest(rerunRunning: true))
     #expect(node.deliverMessages().map(\.seal.recipient) == ["a@b", "c@d"])
-    #expect(node.listedNotices().map(\.state) == [.discarded, .delivered, .delivered])
+    #expect(node.listedNotifications().map(\.state) == [.discarded, .delivered, .delivered])
     try node.continueReloaded()
   }
 
@@ -76,14 +76,14 @@ import Units
   func fullBacklogIsFolded(recipients: Int, jobs: Int, kept: Int) {
     var (table, output) = (OutboxTable(), ApplyOutput())
     for number in 0..<recipients * jobs {
-      let notice = JobNotice(kind: .failed, count: 1, jobId: "\(number % jobs)")
-      table.add(notice, for: "r\(number / jobs)", at: .epoch, &output)
+      let notification = JobNotice(kind: .failed, count: 1, jobId: "\(number % jobs)")
+      table.add(notification, for: "r\(number / jobs)", at: .epoch, &output)
       output.removeAll()
     }
     #expect(table.undeliveredCount == kept)
-    #expect(table.notices.values.reduce(0) { $0 + Int($1.count) } == recipients * jobs)
+    #expect(table.notifications.values.reduce(0) { $0 + Int($1.count) } == recipients * jobs)
     _ = table.discard("r0", at: .epoch, &output)
-    #expect(table.notices.count - table.undeliveredCount == min(jobs, OutboxTable.maxEnded))
+    #expect(table.notifications.count - table.undeliveredCount == min(jobs, OutboxTable.maxEnded))
   }
 
   /// Receivers refuse, leaders die between sending and recording, and old results arrive late. A receiver
@@ -97,12 +97,12 @@ import Units
       successWithin: .seconds(20))
     node.job("b", notify: policy)
     var (isFailing, changes) = (false, 0)
-    var (running, received) = ([Grant](), [OutgoingNotices]())
-    func receive(_ message: OutgoingNotices) {
+    var (running, received) = ([Grant](), [OutgoingNotifications]())
+    func receive(_ message: OutgoingNotifications) {
       guard let known = received.first(where: { $0.id == message.id }) else {
         return received.append(message)
       }
-      #expect(known.notices == message.notices && known.seal == message.seal)
+      #expect(known.notifications == message.notifications && known.seal == message.seal)
     }
     for _ in 0..<300 {
       let isHeads = random.below(2) == 0
@@ -136,10 +136,10 @@ import Units
       receive(message)
       node.settleMessage(message)
     }
-    let all = received.flatMap(\.notices)
+    let all = received.flatMap(\.notifications)
     let plain = all.filter { $0.job == "a" }
     #expect(changes > 3 && plain.last?.kind == (isFailing ? .failed : .recovered))
-    #expect(all.reduce(0) { $0 + $1.count } == node.machine.noticeState.outboxes.lastSerial)
+    #expect(all.reduce(0) { $0 + $1.count } == node.machine.notificationState.outboxes.lastSerial)
     if version == 10 {
       #expect(plain.reduce(0) { $0 + Int($1.count) } == changes)
       #expect(all.reduce(0) { $0 + Int($1.count) } == node.alerts.count)

@@ -13,10 +13,10 @@ import Units
     #expect(try node.reloaded().memoryLines == node.machine.memoryLines)
     node.machine = try node.reloaded()
     node.idle(for: .minutes(58))
-    #expect(node.listedNotices().isEmpty && node.silenced() == ["a"])
+    #expect(node.listedNotifications().isEmpty && node.silenced() == ["a"])
     if endsEarly { node.send(.deleteSilence, DeleteSilenceRequest(silence: id)) }
     node.idle(for: .minutes(endsEarly ? 1 : 3))
-    #expect(node.listedNotices().map(\.kind) == [.failed])
+    #expect(node.listedNotifications().map(\.kind) == [.failed])
     #expect(node.silenced().isEmpty && node.records(.silence).isEmpty)
   }
 
@@ -70,7 +70,7 @@ import Units
     for number in 1..<SilenceTable.maxCount {
       let other = SilenceState(
         id: RecordID(UInt64(number)), host: "h\(number)", end: .distantFuture)
-      node.machine.noticeState.silences.put(other, &node.output)
+      node.machine.notificationState.silences.put(other, &node.output)
     }
     let reasons = ["a", "b", "a"].map { node.requestSilence(job: $0).reason }
     #expect(reasons == [nil, .quotaExceeded, nil])
@@ -102,7 +102,7 @@ import Units
     node.machine.raise(finding, &node.output)
     if isForgotten { node.forget("db1") }
     node.idle(for: .hours(2))
-    #expect(node.listedNotices().count == (isForgotten ? 0 : 1))
+    #expect(node.listedNotifications().count == (isForgotten ? 0 : 1))
   }
 
   @Test func clockErrorDoesNotLengthenASilence() throws {
@@ -115,7 +115,8 @@ import Units
     node.idle(for: .minutes(59))
     #expect(node.silenced() == ["during", "before"])
     node.idle(for: .minutes(2))
-    #expect(node.machine.noticeState.silences.all.map { Optional($0.end) } == [dated.untilTime])
+    #expect(
+      node.machine.notificationState.silences.all.map { Optional($0.end) } == [dated.untilTime])
   }
 
   @Test(arguments: SingleNode.narrowings)

@@ -10,10 +10,12 @@ import Units
     var node = SingleNode.withAlerts()
     try node.continueReloaded()
     #expect(node.alerts == ["late", "stale", "slow", "failing", "recovered"])
-    let notices = node.listedNotices()
+    let notifications = node.listedNotifications()
     try #require(
-      notices.map(\.kind) == [.didNotStart, .noSuccess, .ranTooLong, .failed, .recovered])
-    #expect(notices[3].error == "no" && notices[3].host == "w" && notices[3].attempt == 1)
+      notifications.map(\.kind) == [.didNotStart, .noSuccess, .ranTooLong, .failed, .recovered])
+    #expect(
+      notifications[3].error == "no" && notifications[3].host == "w"
+        && notifications[3].attempt == 1)
     node.idle(for: .minutes(59))
     #expect(node.alerts.count == 5)
     node.idle(for: .minutes(2))
@@ -27,7 +29,7 @@ import Units
     node.tick(after: .seconds(5))
     #expect(node.alerts.isEmpty && node.startAll().count == 1)
     for _ in 0..<2 { node.tick(after: .hours(48)) }
-    #expect(node.listedNotices().filter { $0.kind == .failed }.map(\.reason) == ["TIMEOUT"])
+    #expect(node.listedNotifications().filter { $0.kind == .failed }.map(\.reason) == ["TIMEOUT"])
   }
 
   @Test func healthyJobWithoutRecipientsAndDeletedJobHaveNoWatch() {
@@ -37,7 +39,7 @@ import Units
     node.job("b", notify: nil)
     for succeeds in [false, true] { node.runOnce("b", succeeds: succeeds) }
     #expect(node.alerts.isEmpty && node.records(.jobWatch).isEmpty)
-    #expect(node.machine.soonestNoticeCheck == nil)
+    #expect(node.machine.soonestNotificationCheck == nil)
   }
 
   @Test func delayedExecutionIsLateOnlyAfterItsTime() {
@@ -45,7 +47,7 @@ import Units
     let due = node.clock + .minutes(100)
     _ = node.enqueue("a") { $0.notBeforeTime = due }
     node.idle(for: .hours(9))
-    #expect(node.listedNotices().map(\.time) == [due + .minutes(15)])
+    #expect(node.listedNotifications().map(\.time) == [due + .minutes(15)])
   }
 
   @Test func lateBacklogIsOneTrouble() {
@@ -67,7 +69,7 @@ import Units
     _ = node.enqueue("a") { $0.startByTime = end }
     if isPaused { node.send(.pauseQueue, PauseQueueRequest(queue: "default")) }
     node.tick(after: .seconds(6))
-    #expect(node.listedNotices().map(\.reason) == (isPaused ? [] : ["EXPIRED"]))
+    #expect(node.listedNotifications().map(\.reason) == (isPaused ? [] : ["EXPIRED"]))
   }
 
   @Test func missedDueTimeDidNotStart() {
@@ -81,7 +83,7 @@ import Units
       count: 1,
       next: due + .hours(8_760))
     node.propose(.fire, fire.encoded(), after: .hours(4_000))
-    #expect(node.listedNotices().map(\.reason) == ["MISSED"])
+    #expect(node.listedNotifications().map(\.reason) == ["MISSED"])
   }
 
   @Test(arguments: ["queue", "freeze", "hold", "schedule"])
@@ -141,11 +143,11 @@ import Units
     try node.continueReloaded()
     node.idle(for: .hours(1))
     #expect(
-      node.listedNotices().map { "\($0.job) \($0.recipient)" } == [
+      node.listedNotifications().map { "\($0.job) \($0.recipient)" } == [
         "ours a@b", "ours all", "theirs all",
       ])
     node.grant("vic", .viewer, Binding(modules: ["ours"]))
-    #expect(node.listedNotices(by: "vic").map(\.job) == ["ours", "ours"])
+    #expect(node.listedNotifications(by: "vic").map(\.job) == ["ours", "ours"])
     let urls = ["ann", "vic"].map {
       node.query(.getNoticeChannel, GetNoticeChannelRequest(channel: "all"), by: $0).message(
         NoticeChannel.self)?.url

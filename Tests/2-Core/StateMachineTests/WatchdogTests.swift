@@ -102,7 +102,7 @@ private struct WatchedNode {
   }
 
   var verdict: WatchdogVerdict {
-    node.machine.noticeState.watchdog[node.machine.allSchedules[0].job].verdict
+    node.machine.notificationState.watchdog[node.machine.allSchedules[0].job].verdict
   }
 
   var reasons: [JobHealth.Reason] { problems.map(\.reason) }
@@ -280,7 +280,7 @@ private struct WatchedNode {
     }
     leader.node.send(.disableModule, DisableModuleRequest(module: "m"))
     leader.run(hours: hours, step: .hours(hours))
-    #expect(leader.node.listedNotices().map(\.reason) == [detail])
+    #expect(leader.node.listedNotifications().map(\.reason) == [detail])
   }
 
   @Test(arguments: [10, 11] as [UInt32]) func noSuccessNeedsNoLimitFromVersion11(version: UInt32) {
@@ -364,7 +364,7 @@ private struct WatchedNode {
   @Test func pauseAfterAFailureIsAProblemUntilTheScheduleIsResumed() throws {
     var leader = WatchedNode(schedule: { schedule, _ in schedule.pauseOnFailure = true })
     leader.run(hours: 1, succeeds: false)
-    var health = try #require(leader.node.listedNotices().first?.health)
+    var health = try #require(leader.node.listedNotifications().first?.health)
     health.addWording(job: "a")
     #expect(health.nextStep.hasSuffix("'clusterctl schedule resume a/default'."))
     leader.node.runOnce(succeeds: true)

@@ -2,28 +2,33 @@ import Messages
 import Testing
 import Units
 
-@testable import Notices
+@testable import Notifications
 @testable import Services
 @testable import StateMachine
 
 /// Follows stored notifications to the text that their recipients read.
 struct IncidentMessageTests {
-  private func message(_ notices: [JobNotice], isShortened: Bool = false) -> NoticeMessage {
-    var seal = SealNoticesCommand(recipient: "ops@example.org")
+  private func message(_ notifications: [JobNotice], isShortened: Bool = false)
+    -> NotificationMessage
+  {
+    var seal = SealNotificationsCommand(recipient: "ops@example.org")
     seal.consoleURL = "https://console.example.org"
-    return NoticeMessage(
-      OutgoingNotices(id: "1", tries: 0, isShortened: isShortened, seal: seal, notices: notices),
+    return NotificationMessage(
+      OutgoingNotifications(
+        id: "1", tries: 0, isShortened: isShortened, seal: seal, notifications: notifications),
       zones: nil)
   }
 
-  private func notice(_ kind: NotifyPolicy.Kind, _ job: String, in id: String, jobCount: UInt32 = 1)
+  private func notification(
+    _ kind: NotifyPolicy.Kind, _ job: String, in id: String, jobCount: UInt32 = 1
+  )
     -> JobNotice
   {
     JobNotice(kind: kind, job: job, incident: NoticeIncident(id: id, jobCount: jobCount))
   }
 
   private func outage(_ kind: NotifyPolicy.Kind, jobs: Int, affected: UInt32) -> [JobNotice] {
-    (1...jobs).map { notice(kind, "j\($0)", in: "hosts/db1", jobCount: affected) }
+    (1...jobs).map { notification(kind, "j\($0)", in: "hosts/db1", jobCount: affected) }
   }
 
   private func finding(_ kind: NotifyPolicy.Kind, _ id: String = "certificate/n1") -> JobNotice {
@@ -32,11 +37,11 @@ struct IncidentMessageTests {
       incident: NoticeIncident(id: id, finding: "expires in 12 days", nextStep: "renew it"))
   }
 
-  private func fill(_ text: String, _ message: NoticeMessage) throws -> String {
+  private func fill(_ text: String, _ message: NotificationMessage) throws -> String {
     try JSON(parsing: BodyTemplate("\"\(text)\"").body(of: message, secrets: [:])).text ?? ""
   }
 
-  private func allForms(_ message: NoticeMessage) throws -> [String] {
+  private func allForms(_ message: NotificationMessage) throws -> [String] {
     [
       MailForm.body(of: message), SlackForm.text(of: message), try fill("{{details}}", message),
       String(decoding: WebhookForm.body(of: message, now: .epoch), as: UTF8.self),
@@ -64,7 +69,7 @@ struct IncidentMessageTests {
         "Outage of host db1 (1 job affected, 7 jobs recovered)"
       ),
       (
-        [notice(.failed, "sync", in: "job/sync")] + many,
+        [notification(.failed, "sync", in: "job/sync")] + many,
         "9 notifications: outage of host db1 (8 jobs affected); sync failed"
       ),
       ([finding(.cluster)], "Cluster warning: certificate problem on n1: expires in 12 days"),
@@ -74,19 +79,22 @@ struct IncidentMessageTests {
         "2 notifications: backup problem; disk problem on n2 (resolved)"
       ),
     ]
-    for (notices, headline) in cases { #expect(message(notices).headline == headline) }
+    for (notifications, headline) in cases { #expect(message(notifications).headline == headline) }
   }
 
   @Test func everyFormSaysHowToAcknowledgeAndSilenceUntilTheRecovery() throws {
     let cases: [([JobNotice], String, String)] = [
-      ([notice(.failed, "sync", in: "job/sync")], "job/sync", "--job sync"),
+      ([notification(.failed, "sync", in: "job/sync")], "job/sync", "--job sync"),
       (outage(.didNotStart, jobs: 8, affected: 8), "hosts/db1", "--host db1"),
       ([finding(.cluster, "hosts/db1")], "hosts/db1", "--host db1"),
-      ([notice(.didNotStart, "a", in: "placement/rack = a1")], "'placement/rack = a1'", "--job a"),
-      ([notice(.didNotStart, "a", in: "hosts/o'hare")], "ID", "--host HOST"),
+      (
+        [notification(.didNotStart, "a", in: "placement/rack = a1")], "'placement/rack = a1'",
+        "--job a"
+      ),
+      ([notification(.didNotStart, "a", in: "hosts/o'hare")], "ID", "--host HOST"),
     ]
-    for (notices, id, target) in cases {
-      for text in try allForms(message(notices)) {
+    for (notifications, id, target) in cases {
+      for text in try allForms(message(notifications)) {
         #expect(text.contains("clusterctl incident acknowledge \(id) --note"))
         #expect(text.contains("clusterctl silence create \(target) --for"))
       }
@@ -97,11 +105,11 @@ struct IncidentMessageTests {
   }
 
   @Test func aPagerResolvesExactlyWhatItTriggered() throws {
-    let notices = [
+    let notifications = [
       finding(.cluster), finding(.recovered), finding(.cluster, "disk/n1"),
-      notice(.failed, "a", in: "job/a"), notice(.recovered, "a", in: "hosts/db1"),
+      notification(.failed, "a", in: "job/a"), notification(.recovered, "a", in: "hosts/db1"),
     ]
-    let events = try notices.map { try fill("{{action}} {{key}}", message([$0])) }
+    let events = try notifications.map { try fill("{{action}} {{key}}", message([$0])) }
     #expect(
       events == [
         "trigger carillon-cluster/certificate/n1", "resolve carillon-cluster/certificate/n1",
@@ -123,19 +131,24 @@ struct IncidentMessageTests {
   }
 
   @Test func aDigestGivesOneCountOfJobs() {
-    let growing = (1...4).map { notice(.didNotStart, "j\($0)", in: "hosts/db1", jobCount: $0) }
-    #expect(message(growing).notices.allSatisfy { $0.notes == ["This incident affects 4 jobs."] })
+    let growing = (1...4).map {
+      notification(.didNotStart, "j\($0)", in: "hosts/db1", jobCount: $0)
+    }
+    #expect(
+      message(growing).notifications.allSatisfy { $0.notes == ["This incident affects 4 jobs."] })
   }
 
   @Test func aLargeIncidentHidesNoOtherProblem() {
     let digest = message(
-      outage(.didNotStart, jobs: 100, affected: 100) + [notice(.failed, "sync", in: "job/sync")])
+      outage(.didNotStart, jobs: 100, affected: 100) + [
+        notification(.failed, "sync", in: "job/sync")
+      ])
     #expect(MailForm.body(of: digest).contains("acknowledge job/sync"))
     #expect(SlackForm.text(of: digest).hasSuffix("/jobs/sync|Open>\nand 90 more"))
   }
 
   @Test func aFailureSaysThatItIsFlappingAndHasPausedItsSchedule() {
-    var failure = notice(.failed, "sync", in: "job/sync")
+    var failure = notification(.failed, "sync", in: "job/sync")
     failure.incident?.flapping = true
     failure.health = JobHealth(state: .failing, reason: .lastRunFailed, subject: "nightly")
     #expect(message([failure]).headline == "sync failed (flapping, schedule paused)")
@@ -153,9 +166,9 @@ struct IncidentMessageTests {
       (.noSuccess, .workSkipped, "", "a kept skipping work"),
     ]
     for (kind, reason, detail, headline) in cases {
-      var stored = notice(kind, "a", in: "job/a")
+      var stored = notification(kind, "a", in: "job/a")
       stored.health = JobHealth(state: .stale, reason: reason, detail: detail)
-      let content = message([stored]).notices[0]
+      let content = message([stored]).notifications[0]
       #expect(content.headline == headline && !content.error.isEmpty && !content.nextStep.isEmpty)
     }
   }
@@ -165,7 +178,7 @@ struct IncidentMessageTests {
     away.reminder = true
     away.incident?.finding = "db1: The host is away."
     away.incident?.startTime = Instant(seconds: 3_607)
-    let content = message([away]).notices[0]
+    let content = message([away]).notifications[0]
     #expect(content.headline == "Reminder: Cluster warning: outage of host db1: The host is away.")
     #expect(content.notes == ["The problem began at 1970-01-01 01:00:07 UTC."])
   }

@@ -52,14 +52,14 @@ import Units
 
   @Test func noticeSettings() async throws {
     let stored = NoticeSettings(allowedHosts: ["kept", "removed"])
-    let rows = NoticeForms.settingsRows
+    let rows = NotificationForms.settingsRows
     // The command takes certificates from a file.
     for leaf in EveryField.leaves(of: NoticeSettings.self) where leaf.path != "trusted_certificates"
     {
       let text = leaf.path == "allowed_hosts" ? "kept, added" : EveryField.sample(for: leaf).0
       let values = FormValues(posting: [leaf.path: text], to: rows.map { $0.field(stored) })
-      let line = words(of: NoticeForms.command(changing: stored, values)).dropFirst(2)
-      let request = try await NoticeSetup.asyncParse(Array(line)).request(changing: stored)
+      let line = words(of: NotificationForms.command(changing: stored, values)).dropFirst(2)
+      let request = try await NotificationSetup.asyncParse(Array(line)).request(changing: stored)
       #expect(request.updateMask == [leaf.path])
       #expect(try rows.read(values, into: stored) == request.settings)
     }

@@ -57,7 +57,7 @@ extension Link {
   static let replay = Link("events", "-", "replay")
   static let eventTypes = Link("event-types")
   static let consumers = Link("consumers")
-  static let notices = Link("notices")
+  static let notifications = Link("notices")
   static let noticeSettings = Link("notices", "-", "settings")
   static let noticeChannels = Link("notices", "channels")
   static let queues = Link("queues")

@@ -37,7 +37,7 @@ extension Page {
   private static let places: [(name: String, target: Link)] = [
     ("Overview", .overview), ("Jobs", .jobs), ("Executions", .executions),
     ("Schedules", .schedules), ("Events", .events), ("Queues", .queues), ("Workers", .workers),
-    ("Modules", .modules), ("Notifications", .notices), ("Cluster", .cluster),
+    ("Modules", .modules), ("Notifications", .notifications), ("Cluster", .cluster),
   ]
 
   var main: HTML {
@@ -47,7 +47,7 @@ extension Page {
   func document(for context: RequestContext, strip: HTML, modules: HTML, notice: HTML) -> HTML {
     var top = Link(segments: Array(context.here.segments.prefix(1)))
     if [.pools, .holds].contains(top) { top = .queues }
-    if [.incidents, .silences].contains(top) { top = .notices }
+    if [.incidents, .silences].contains(top) { top = .notifications }
     if top == .hosts { top = .workers }
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top

@@ -20,7 +20,7 @@ extension HTML {
     let general: [(command: String, label: String, target: Link)] = [
       ("notification setup", "notification settings", .noticeSettings),
       ("notification channel", "Channels page", .noticeChannels),
-      ("notification", "Notifications page", .notices), ("pool", "Pools page", .pools),
+      ("notification", "Notifications page", .notifications), ("pool", "Pools page", .pools),
       ("calendar", "Calendars page", .calendars), ("event type", "Event types page", .eventTypes),
       ("secret set", "Secrets page", .secrets), ("secret update", "Secrets page", .secrets),
       ("secret list", "Secrets page", .secrets), ("secret key rotate", "Secrets page", .secrets),
@@ -69,15 +69,15 @@ extension RequestContext {
       })
   }
 
-  var noticeSettingsButton: HTML {
+  var notificationSettingsButton: HTML {
     overCluster.button("Notification settings…", .noticeSettings, for: .admin)
   }
 
   private func remedy(for warning: Warning) -> HTML {
     switch warning.code {
     case .noMailDomain:
-      noticeSettingsButton + overCluster.button("View channels", .noticeChannels, for: .admin)
-    case .notificationsBlocked, .heartbeatFailing: noticeSettingsButton
+      notificationSettingsButton + overCluster.button("View channels", .noticeChannels, for: .admin)
+    case .notificationsBlocked, .heartbeatFailing: notificationSettingsButton
     case .noWorker: button("View hosts", .hosts, for: .viewer) + JoinForm.button(self)
     case .workersDraining, .workerFailed, .workerIdle, .workersSilent:
       button("View workers", .workers, for: .viewer)

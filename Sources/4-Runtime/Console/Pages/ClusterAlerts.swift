@@ -16,7 +16,7 @@ struct ClusterAlerts {
       Kind(kind: .absentHost, state: "AWAY", noun: "host", list: .hosts),
       Kind(
         kind: .unreachableRecipient, state: "UNDELIVERED", noun: "unreachable recipient",
-        list: .notices),
+        list: .notifications),
       Kind(
         kind: .laggingConsumer, state: "LAGGING", noun: "consumer",
         list: Link.consumers.with("filter", "lagging = true")),
@@ -89,7 +89,7 @@ struct ClusterAlerts {
   private func action(for alert: Alert) -> HTML {
     switch alert.kind {
     case .absentHost: context.overCluster.button("Remove…", .host(alert.subject) / "forget")
-    case .unreachableRecipient: context.noticeSettingsButton
+    case .unreachableRecipient: context.notificationSettingsButton
     case .laggingConsumer: ConsumerPages.skipButton(alert.subject, context)
     default: ""
     }

@@ -16,8 +16,9 @@ enum SetupChecklist {
     }
     let hosts: ListHostsResponse? = try await context.readIfServed(
       Methods.HostService.listHosts, ListHostsRequest(pageSize: 2))
-    let settings = try await NoticeForms.storedSettings(context)
-    let canAlert = settings.reachesOperators(channels: try await NoticePages.allChannels(context))
+    let settings = try await NotificationForms.storedSettings(context)
+    let canAlert = settings.reachesOperators(
+      channels: try await NotificationPages.allChannels(context))
     var (items, done) = ([HTML](), 0)
     func add(_ title: String, _ isDone: Bool, _ about: HTML, _ actions: HTML = "") {
       if isDone { done += 1 }

@@ -183,14 +183,14 @@ enum Family {
   static let lastSuccess = MetricFamily(  // leader
     "carillon_job_last_success_timestamp_seconds", .gauge, labels: ["job_name"],
     "Time of a job's last success; 0 if it has never succeeded.")
-  static let undeliveredNotices = MetricFamily(  // leader
+  static let undeliveredNotifications = MetricFamily(  // leader
     "carillon_undelivered_notices", .gauge, "Notifications that are waiting or being sent.")
-  static let blockedNoticeAge = MetricFamily(  // leader
+  static let blockedNotificationAge = MetricFamily(  // leader
     "carillon_blocked_notice_age_seconds", .gauge,
     "Age of the oldest notification whose recipient is unreachable; 0 if there is none.")
-  static let deliveredNotices = MetricFamily(  // leader
+  static let deliveredNotifications = MetricFamily(  // leader
     "carillon_delivered_notices", .gauge, "Notifications delivered since the cluster was founded.")
-  static let failedNoticeTries = MetricFamily(  // leader
+  static let failedNotificationTries = MetricFamily(  // leader
     "carillon_failed_notice_tries", .gauge,
     "Failed attempts to send a notification since the cluster was founded.")
 

@@ -17,7 +17,7 @@ extension NodeReading {
       AlertMetrics(report: alerts).write(to: &text)
       text.add(Family.delayedEvents, count: delayedEvents)
       ConsumerMetrics(consumers).write(to: &text, at: clock)
-      writeNotices(to: &text)
+      writeNotifications(to: &text)
       writeMembers(to: &text)
     }
     writeConsensus(to: &text)
@@ -27,12 +27,13 @@ extension NodeReading {
 
   private func age(of time: Instant) -> TimeSpan { max(.zero, clock - time) }
 
-  private func writeNotices(to text: inout MetricsText) {
+  private func writeNotifications(to text: inout MetricsText) {
     for (job, time) in lastSuccesses { text.add(Family.lastSuccess, [job], count: time.seconds) }
-    text.add(Family.undeliveredNotices, count: notices.undelivered)
-    text.add(Family.blockedNoticeAge, duration: age(of: notices.blocked.first?.since ?? clock))
-    text.add(Family.deliveredNotices, count: notices.delivered)
-    text.add(Family.failedNoticeTries, count: notices.failedTries)
+    text.add(Family.undeliveredNotifications, count: notifications.undelivered)
+    text.add(
+      Family.blockedNotificationAge, duration: age(of: notifications.blocked.first?.since ?? clock))
+    text.add(Family.deliveredNotifications, count: notifications.delivered)
+    text.add(Family.failedNotificationTries, count: notifications.failedTries)
   }
 
   private func writeTotals(_ work: WorkStatistics, to text: inout MetricsText) {

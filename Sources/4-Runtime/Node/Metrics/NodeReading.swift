@@ -24,7 +24,7 @@ struct NodeReading: Sendable {
   var consumers: [ConsumerStatistics] = []
   var alerts = AlertReport()
   var delayedEvents = 0
-  var notices = NoticeStatistics()
+  var notifications = NotificationStatistics()
   var lastSuccesses: [(job: String, time: Instant)] = []
 
   struct MemberReading: Sendable {
@@ -58,7 +58,7 @@ extension Node {
     reading.consumers = replicaBox.read { $0.machine.consumerStatistics() }
     reading.alerts = replicaBox.read { [clock = reading.clock] in $0.machine.alerts(at: clock) }
     reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
-    reading.notices = replicaBox.read { $0.machine.noticeStatistics }
+    reading.notifications = replicaBox.read { $0.machine.notificationStatistics }
     reading.lastSuccesses = replicaBox.read { $0.machine.lastSuccesses(maxCount: 10_000) }
     return reading
   }

@@ -1,7 +1,7 @@
 internal import GRPC
 internal import Messages
 internal import Node
-internal import Notices
+internal import Notifications
 internal import OpenID
 internal import StateMachine
 internal import Units

@@ -63,13 +63,13 @@ struct Diagnosis {
 
   private func diagnose(_ call: NodeCall) {
     var facts = ownFacts()
-    facts.notices = node.readMachine { $0.noticeStatistics } ?? NoticeStatistics()
+    facts.notifications = node.readMachine { $0.notificationStatistics } ?? NotificationStatistics()
     facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
     if node.machineVersion.follows(.operators) {
       facts.alerting = node.readMachine { machine in
         Facts.Alerting(
           settings: machine.noticeSettings, operators: machine.operatorRecipients,
-          obstacle: machine.operatorRecipients.compactMap(machine.noticeObstacle(for:)).first,
+          obstacle: machine.operatorRecipients.compactMap(machine.notificationObstacle(for:)).first,
           jobsWithoutRecipients: machine.jobsWithoutRecipients)
       }
     }

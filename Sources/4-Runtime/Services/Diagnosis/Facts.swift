@@ -86,7 +86,7 @@ struct Facts {
   var keys: KeyUsage?
   var secretKeys: SecretKeys?
   var keyWarning: String?
-  var notices = NoticeStatistics()
+  var notifications = NotificationStatistics()
   /// The cluster's alerts, or nil until the node has joined a cluster.
   var alerts: AlertReport?
   /// Nil until the cluster supports operators.

@@ -20,7 +20,7 @@ struct Findings {
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
       starts?.of("", "starts"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
-      notices?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
+      notifications?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
       authors?.of("", "authors"), bucket?.of("", "bucket"),
       backup?.of("", "backup"), operators?.of("", "operators"), heartbeat?.of("", "heartbeat"),
     ]

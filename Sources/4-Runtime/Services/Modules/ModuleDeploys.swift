@@ -43,7 +43,7 @@ struct ModuleDeploys {
     node.cache(prepared.manifest)
     let idle =
       prepared.warnings + node.warnings(aboutSecretsIn: prepared.json)
-      + (node.readMachine { $0.noticeWarnings(about: request) } ?? [])
+      + (node.readMachine { $0.notificationWarnings(about: request) } ?? [])
     guard let hash = ContentHash(text: request.bundle) else {
       return submit(command, warnings: idle, call, completion)
     }

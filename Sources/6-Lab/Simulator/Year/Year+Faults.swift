@@ -131,20 +131,22 @@ extension Year {
   }
 
   /// An operator sometimes acknowledges or silences an alert, and then forgets about it.
-  func react(to notice: JobNotice) {
+  func react(to notification: JobNotice) {
     guard !isUnusable, calmSince > Year.start, random.happens(100) else { return }
-    let subject = notice.absentHost ?? notice.job
+    let subject = notification.absentHost ?? notification.job
     if subject.isEmpty || random.happens(500) {
       let answer = node.answer(.listIncidents, ListIncidentsRequest()) ?? []
       let open = (try? ListIncidentsResponse(decoding: answer))?.incidents ?? []
-      guard let id = notice.incident?.id, open.contains(where: { $0.id == id }) else { return }
+      guard let id = notification.incident?.id, open.contains(where: { $0.id == id }) else {
+        return
+      }
       log("an operator acknowledges \(id)")
       request(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: id))
-      history.acknowledgements.merge([notice.incidentKey: now], uniquingKeysWith: min)
+      history.acknowledgements.merge([notification.incidentKey: now], uniquingKeysWith: min)
     } else {
       let end = now + hours(1...48)
-      var silence = Silence(host: notice.absentHost ?? "", untilTime: end)
-      if notice.absentHost == nil { silence.job = subject }
+      var silence = Silence(host: notification.absentHost ?? "", untilTime: end)
+      if notification.absentHost == nil { silence.job = subject }
       log("an operator silences \(subject) until \(end)")
       request(.createSilence, CreateSilenceRequest(silence: silence))
       history.silences.append((subject, now...end))

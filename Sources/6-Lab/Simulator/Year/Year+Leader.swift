@@ -134,14 +134,17 @@ extension Year {
     if let seal = machine.planMessage(for: recipient, at: now) {
       propose(Command(CommandHeader(.sealNotices), body: seal.encoded()))
     }
-    guard let message = machine.outgoingNotices(for: recipient) else { return }
-    var result = SettleNoticesCommand(message)
+    guard let message = machine.outgoingNotifications(for: recipient) else { return }
+    var result = SettleNotificationsCommand(message)
     result.error = isReachable(recipient) ? nil : "connection refused"
     propose(Command(CommandHeader(.settleNotices), body: result.encoded()))
     guard result.error == nil else { return }
-    history.messages.append((now, recipient, message.notices.flatMap(\.items)))
-    log("message to \(recipient): \(message.notices.map(\.traceText).joined(separator: "; "))")
-    if let notice = message.notices.last, notice.kind != .recovered { react(to: notice) }
+    history.messages.append((now, recipient, message.notifications.flatMap(\.items)))
+    log(
+      "message to \(recipient): \(message.notifications.map(\.traceText).joined(separator: "; "))")
+    if let notification = message.notifications.last, notification.kind != .recovered {
+      react(to: notification)
+    }
   }
 }
 

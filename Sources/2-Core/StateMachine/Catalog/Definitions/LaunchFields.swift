@@ -3,7 +3,7 @@ import Units
 
 /// The fields for a job's process, placement, isolation and notifications.
 extension FieldTable<Job> {
-  static let launch = process + placement + protection + notices
+  static let launch = process + placement + protection + notifications
 
   private static let process: [JobField] = [
     row(
@@ -101,7 +101,7 @@ extension FieldTable<Job> {
     return field
   }
 
-  private static let notices: [JobField] = [
+  private static let notifications: [JobField] = [
     notify,
     row("notify.to", \.notify.orEmpty.to, "notify/to", .texts),
     row(

@@ -64,7 +64,8 @@ extension Rendering {
   {
     let state = machine.jobs[job: slot]
     let definition = machine.jobs[version: state.current].definition
-    var warnings = machine.warnings(aboutStepsOf: slot) + machine.noticeWarnings(for: [definition])
+    var warnings =
+      machine.warnings(aboutStepsOf: slot) + machine.notificationWarnings(for: [definition])
     if logLimit > machine.settings.logLimit {
       let text = """
         logs.limit_bytes has no effect, because the cluster setting log_bytes_per_attempt is \

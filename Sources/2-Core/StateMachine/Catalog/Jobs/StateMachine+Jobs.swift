@@ -276,9 +276,9 @@ extension StateMachine {
     flows.leftOut.set([], of: id, &output)
     closeAlerts(ofRemoved: slot, &output)
     removeWatch(of: id, &output)
-    noticeState.watchdog.set(WatchdogTable.Record(), of: id, &output)
+    notificationState.watchdog.set(WatchdogTable.Record(), of: id, &output)
     retireVersions(ofRemoved: slot, &output)
-    noticeState.silences.remove(job: id, &output)
+    notificationState.silences.remove(job: id, &output)
     if version.follows(.executionIndex), jobs[job: slot].counts.created > 0, !isOneOff(job: slot) {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
       for rename in jobs[job: slot].renames where rename.id != .none {

@@ -21,7 +21,7 @@ extension StateMachine {
     if [noticeSettings.smtpPasswordSecret, noticeSettings.heartbeatUrlSecret].contains(name) {
       users.append("notification settings")
     }
-    for channel in noticeState.channels.all where channel.message.uses(secret: name) {
+    for channel in notificationState.channels.all where channel.message.uses(secret: name) {
       users.append("channel \(channel.name)")
     }
     let buckets = logArchive.buckets.map(\.location).filter { $0.secret == name }

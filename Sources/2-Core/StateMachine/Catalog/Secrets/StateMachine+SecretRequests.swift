@@ -50,8 +50,9 @@ extension StateMachine {
       sessions.placementsChanged()
     }
     if secret.encoded() != secrets.resources[index].encoded(), !request.validateOnly {
-      let channels = noticeState.channels.all.filter { $0.message.urlSecret == secret.name }.map(
-        \.name)
+      let channels = notificationState.channels.all.filter { $0.message.urlSecret == secret.name }
+        .map(
+          \.name)
       if !channels.isEmpty, secret.value != secrets.resources[index].value {
         destinationChanged(&output) { channels.contains($0) }
       }

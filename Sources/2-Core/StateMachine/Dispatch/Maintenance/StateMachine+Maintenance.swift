@@ -68,7 +68,7 @@ extension StateMachine {
       let silence = SilenceState(
         id: entry.nextID(), host: name, start: time, end: time + Self.catchUpTime, note: old.note,
         creator: old.author)
-      noticeState.silences.put(silence, &output)
+      notificationState.silences.put(silence, &output)
     }
     for index in present where sessions[index].silentSince == nil {
       if let boot = try? planBoot(of: sessions[index]) { start(boot, &output) }

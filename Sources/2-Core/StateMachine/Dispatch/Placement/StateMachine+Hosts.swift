@@ -100,12 +100,12 @@ extension StateMachine {
     removeAddedHost(name, &output)
     if stays { return answer(output) { ForgetHostResponse().encoded() } }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
-    if noticeState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
+    if notificationState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
       // The finding would otherwise outlast the silence by minutes, and be announced.
       endFinding(key: IncidentID(.hosts, name).text, &output)
     }
     endMaintenance(of: name, &output)
-    if let silence = noticeState.silences.find(host: name) { lift(silence, &output) }
+    if let silence = notificationState.silences.find(host: name) { lift(silence, &output) }
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
     forgetLeftOut(host: name, &output)

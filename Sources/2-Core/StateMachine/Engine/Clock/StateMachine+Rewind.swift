@@ -20,7 +20,7 @@ extension StateMachine {
       for source in TimerSource.ordered { correct(source, rewind, &output) }
       correctSchedules(rewind, command, &output)
       correctJobs(rewind, &output)
-      noticeState.watchdog.correct(rewind, &output)
+      notificationState.watchdog.correct(rewind, &output)
       restartWatchdog(&output)
       correctCluster(rewind, &output)
       clock.rewinds.all = clock.rewinds.all.suffix(Rewinds.maxCount - 1) + [rewind]
@@ -72,12 +72,12 @@ extension StateMachine {
     case .hookCalls: hookCalls.correct(rewind, &output)
     case .throttles: throttles.correct(rewind, &output)
     case .consumers: consumers.correct(rewind, &output)
-    case .notices:
+    case .notifications:
       withdrawReminders(&output)
-      noticeState.silences.correct(rewind, &output)
-      noticeState.incidents.correct(rewind, &output)
-      noticeState.outboxes.correct(rewind, &output)
-      noticeState.watches.correct(rewind, &output)
+      notificationState.silences.correct(rewind, &output)
+      notificationState.incidents.correct(rewind, &output)
+      notificationState.outboxes.correct(rewind, &output)
+      notificationState.watches.correct(rewind, &output)
     case .gates: for gate in gates.buckets.correct(rewind, &output) { refresh(gate: gate) }
     case .queuePauses:
       for slot in queues.sortedSlots() where queues[slot].updated > time {

@@ -88,7 +88,7 @@ extension StateMachine {
 
   mutating func endHold(since: Instant, _ command: Invocation, _ output: inout ApplyOutput) {
     heldSince = nil
-    noticeState.watches.markReleased(
+    notificationState.watches.markReleased(
       at: time, always: version.follows(.releaseTimeIsAlwaysStored), &output)
     var text = JSONText()
     text.member("snapshot_time", since)

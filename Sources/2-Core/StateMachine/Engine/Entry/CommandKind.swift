@@ -182,7 +182,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case updateNoticeChannel = 252
   case deleteNoticeChannel = 253
   case discardNotices = 254
-  /// `SealNoticesCommand` and `SettleNoticesCommand`, proposed by the leader.
+  /// `SealNotificationsCommand` and `SettleNotificationsCommand`, proposed by the leader.
   case sealNotices = 255
   case settleNotices = 256
   /// `RecordHeartbeatCommand`, proposed by the leader from machine version 10 on.

@@ -131,8 +131,9 @@ extension StateMachine {
     case .updateNoticeChannel: try updateNoticeChannel(command.request(), &output)
     case .deleteNoticeChannel: try deleteNoticeChannel(command.request(), &output)
     case .discardNotices: try discardNotices(command.request(), &output)
-    case .sealNotices: sealNotices(try command.decode(SealNoticesCommand.init(_:)), &output)
-    case .settleNotices: settleNotices(try command.decode(SettleNoticesCommand.init(_:)), &output)
+    case .sealNotices: sealNotices(try command.decode(SealNotificationsCommand.init(_:)), &output)
+    case .settleNotices:
+      settleNotices(try command.decode(SettleNotificationsCommand.init(_:)), &output)
     case .recordFindings:
       recordFindings(try command.decode(RecordFindingsCommand.init(_:)), &output)
     case .recordHeartbeat:

@@ -5,7 +5,7 @@ public import Units
 enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
     consumers,
-    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts,
+    notifications, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp, hosts,
     suspects,
     hostTests
 
@@ -57,7 +57,7 @@ extension StateMachine {
     case .signIns, .hookCalls, .throttles: nil
     case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
-    case .notices: heldSince == nil ? soonestNoticeCheck : nil
+    case .notifications: heldSince == nil ? soonestNotificationCheck : nil
     case .gates: gates.buckets.nextOpening
     case .timeLimits: timeLimits.soonest
     case .windows: windows.starts.soonest
@@ -90,7 +90,7 @@ extension StateMachine {
       case .throttles: throttles.removeEnded(at: time, &output)
       case .delayedEvents: publishDueEvents(&output)
       case .consumers: advanceConsumers(&output)
-      case .notices: advanceWatches(&output)
+      case .notifications: advanceWatches(&output)
       case .gates: advanceGates(&output)
       case .timeLimits: enforceTimeLimits(&output)
       case .windows: beginWindows()
@@ -172,7 +172,7 @@ extension StateMachine {
   mutating func finishEntry(_ output: inout ApplyOutput) {
     keyRecords.write(at: time, &output)
     advanceFlows(&output)
-    finishNotices(&output)
+    finishNotifications(&output)
     applyChangedLimits()
     removeStaleTimers()
     removeFinishedJobCancellations()

@@ -162,7 +162,7 @@ extension StateMachine {
     case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))
     case .getSecret: return getSecret(try GetSecretRequest(decoding: query.body))
     case .listSecrets: return try listSecrets(ListSecretsRequest(decoding: query.body))
-    case .getNoticeSettings: return .answer(noticeState.settings.encoded())
+    case .getNoticeSettings: return .answer(notificationState.settings.encoded())
     case .getNoticeChannel:
       return getNoticeChannel(try GetNoticeChannelRequest(decoding: query.body), query.principal)
     case .listNoticeChannels:

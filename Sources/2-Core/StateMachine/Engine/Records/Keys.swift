@@ -69,7 +69,7 @@ public import Units
 /// 49 event                    HookCalls.Call
 /// 4A                          counters of OutboxTable
 /// 4B recipient                Outbox
-/// 4C recipient                SealNoticesCommand of the message that is being sent
+/// 4C recipient                SealNotificationsCommand of the message that is being sent
 /// 4D serial                   JobNotice
 /// 4E part key                 AlertSource, IncidentState or AlertThread
 /// 50 record                   KeyRecords: hashes of idempotency keys
@@ -176,10 +176,10 @@ public enum Keys {
     case coalescedRun = 0x47
     case operation = 0x48
     case hookCall = 0x49
-    case noticeCounts = 0x4A
+    case notificationCounts = 0x4A
     case outbox = 0x4B
-    case noticeMessage = 0x4C
-    case notice = 0x4D
+    case notificationMessage = 0x4C
+    case notification = 0x4D
     case incident = 0x4E
     case idempotency = 0x50
     case flow = 0x51

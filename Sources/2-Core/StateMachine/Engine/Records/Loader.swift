@@ -85,7 +85,7 @@ extension StateMachine {
         }
         machine.access.put(token)
       case .maintenance: return machine.hosts.maintenance.load(key, value)
-      case .silence: return machine.noticeState.silences.load(key, value)
+      case .silence: return machine.notificationState.silences.load(key, value)
       case .issuer: return machine.access.issuers.load(key, value)
       case .revocation: return machine.access.revocations.load(key, value)
       case .identity: return machine.access.identities.load(key, value)
@@ -151,10 +151,11 @@ extension StateMachine {
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
         return machine.consumers.load(kind, key, value)
-      case .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident, .noticeCounts, .outbox,
-        .noticeMessage,
-        .notice:
-        return machine.noticeState.load(kind, key, value)
+      case .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident, .notificationCounts,
+        .outbox,
+        .notificationMessage,
+        .notification:
+        return machine.notificationState.load(kind, key, value)
       case .session:
         guard let id = key.number(), let session = SessionState(RecordID(id), value) else {
           return false

@@ -31,7 +31,7 @@ extension StateMachine {
         add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
       }
     case .maintenance: return hosts.maintenance.records.memoryLines
-    case .silence: return noticeState.silences.memoryLines
+    case .silence: return notificationState.silences.memoryLines
     case .issuer: return access.issuers.memoryLines
     case .revocation: return access.revocations.memoryLines
     case .identity: return access.identities.memoryLines
@@ -106,10 +106,11 @@ extension StateMachine {
       return kind == .flow ? flows.memoryLines : []
     case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
       return kind == .consumer ? consumers.memoryLines : []
-    case .notice, .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident, .noticeCounts,
+    case .notification, .noticeSettings, .noticeChannel, .jobWatch, .watchdog, .incident,
+      .notificationCounts,
       .outbox,
-      .noticeMessage:
-      return kind == .notice ? noticeState.memoryLines : []
+      .notificationMessage:
+      return kind == .notification ? notificationState.memoryLines : []
     case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .byState, .byLabel,
       .removedJob, .skip, .ledgerEntry, .ledgerNote, .flowArchive, .flowResult, .event, .eventIndex,
       .correlation, .eventByType, .eventOffset, .answer, .bundleChunk, .moduleVersion, .audit,

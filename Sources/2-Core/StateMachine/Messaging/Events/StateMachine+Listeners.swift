@@ -77,11 +77,11 @@ extension StateMachine {
     guard let job = jobs.slot(of: listener.job) else { return }
     // These two reasons are intended, whereas the others lose work.
     if version.follows(.omittedWork), reason != "REENTRY", reason != "NOT_FROM_RUNTIME" {
-      var watch = noticeState.watches[listener.job]
+      var watch = notificationState.watches[listener.job]
       var drop = MissedRuns(schedule: .none, since: time)
       drop.add(1 + (watch.misses.first { $0.cause == .event }?.count ?? 0), .event, isSerious: true)
       watch.misses = [drop] + watch.misses.filter { $0.cause != .event }
-      noticeState.watches.set(watch, of: listener.job, &output)
+      notificationState.watches.set(watch, of: listener.job, &output)
       checkSoon(job, &output)
     }
     guard entry.room > 1 else { return }

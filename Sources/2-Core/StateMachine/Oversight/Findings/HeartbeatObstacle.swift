@@ -34,7 +34,7 @@ extension StateMachine {
     if isDiskLow { return .diskLow }
     if areSchedulesStalled(at: now) || hasUnexplainedMisses { return .schedulesStalled }
     // The first retries of a message are given time to succeed.
-    let grace = min(noticeState.settings.heartbeatPeriod * 5, .minutes(5))
+    let grace = min(notificationState.settings.heartbeatPeriod * 5, .minutes(5))
     return areAlertsUndeliverable(since: now - grace) ? .alertsUndeliverable : nil
   }
 
@@ -46,7 +46,7 @@ extension StateMachine {
   /// Returns the recipients that have been failing since `start` or longer. A recipient that has
   /// rejected one message and accepted a later one is not failing.
   func failingRecipients(since start: Instant) -> Set<String> {
-    let blocked = noticeStatistics.blocked.filter { $0.since <= start }.map(\.recipient)
+    let blocked = notificationStatistics.blocked.filter { $0.since <= start }.map(\.recipient)
     guard !blocked.isEmpty else { return [] }
     let delivered = newestDeliveries
     return Set(blocked.filter { newestUndelivered(to: $0) > delivered[$0] ?? 0 })
@@ -57,28 +57,30 @@ extension StateMachine {
   private func areAlertsUndeliverable(since start: Instant) -> Bool {
     let failing = failingRecipients(since: start)
     guard !failing.isEmpty else { return false }
-    if hasOperators { return noticeState.operatorsAndChannels.allSatisfy(failing.contains) }
-    let webhooks = noticeState.operatorsAndChannels.filter { !noticeState.isMail($0) }
+    if hasOperators { return notificationState.operatorsAndChannels.allSatisfy(failing.contains) }
+    let webhooks = notificationState.operatorsAndChannels.filter { !notificationState.isMail($0) }
     guard webhooks.allSatisfy(failing.contains) else { return false }
-    guard !noticeState.settings.smtpUrl.isEmpty else { return !webhooks.isEmpty }
+    guard !notificationState.settings.smtpUrl.isEmpty else { return !webhooks.isEmpty }
     // One mistyped address is not a failure of the mail server, as long as other email gets through.
-    let delivered = newestDeliveries.filter { noticeState.isMail($0.key) }.values.max() ?? 0
+    let delivered = newestDeliveries.filter { notificationState.isMail($0.key) }.values.max() ?? 0
     return failing.contains {
-      noticeState.isMail($0) && noticeObstacle(for: $0) == nil
+      notificationState.isMail($0) && notificationObstacle(for: $0) == nil
         && newestUndelivered(to: $0) > delivered
     }
   }
 
   /// The serial number of each recipient's newest delivered notification. O(notifications).
   private var newestDeliveries: [String: UInt64] {
-    let delivered = noticeState.outboxes.notices.lazy.filter { $0.value.state == .delivered }
+    let delivered = notificationState.outboxes.notifications.lazy.filter {
+      $0.value.state == .delivered
+    }
     return Dictionary(delivered.map { ($0.value.recipient, $0.key) }) { max($0, $1) }
   }
 
   /// Returns the serial number of the newest notification that could not be delivered.
   private func newestUndelivered(to recipient: String) -> UInt64 {
-    guard let outbox = noticeState.outboxes.byRecipient[recipient] else { return 0 }
-    guard noticeObstacle(for: recipient) == nil else { return .max }
+    guard let outbox = notificationState.outboxes.byRecipient[recipient] else { return 0 }
+    guard notificationObstacle(for: recipient) == nil else { return .max }
     return max(outbox.tries > 0 ? outbox.sending.last ?? 0 : 0, outbox.rejected.values.max() ?? 0)
   }
 }

@@ -10,10 +10,10 @@ struct FindingObservation {
 
 extension StateMachine {
   /// Whether anybody is notified of the cluster's own problems.
-  public var hasOperators: Bool { version.follows(.operators) && noticeState.coversAllJobs }
+  public var hasOperators: Bool { version.follows(.operators) && notificationState.coversAllJobs }
 
   /// The operators' email addresses and webhook channels.
-  public var operatorRecipients: [String] { noticeState.operators }
+  public var operatorRecipients: [String] { notificationState.operators }
 
   /// Whether `ClusterMonitor` has anything to do.
   public var needsClusterChecks: Bool {
@@ -25,7 +25,7 @@ extension StateMachine {
     jobs.order.filter { job in
       let definition = jobs[version: jobs[job: job].current].definition
       return isInService(job) && definition.policy.notify?.to.isEmpty != false
-        && !noticeState.isSubscribed(to: definition.module)
+        && !notificationState.isSubscribed(to: definition.module)
     }.map { jobs[job: $0].name }
   }
 
@@ -66,16 +66,17 @@ extension StateMachine {
     }
     if let alert = report.buckets.first { add("bucket", "", alert) }
     let failing = failingRecipients(since: now - .minutes(5))
-    let isSevere = noticeState.operators.allSatisfy(failing.contains)
-    let routes = Dictionary(grouping: report.recipients) { noticeState.route(to: $0.name) }
+    let isSevere = notificationState.operators.allSatisfy(failing.contains)
+    let routes = Dictionary(grouping: report.recipients) { notificationState.route(to: $0.name) }
     for (route, recipients) in routes.sorted(by: { $0.key < $1.key }) {
       var alert = report.alert(about: recipients[0])
       if recipients.count > 1 { alert.subject += " and \(recipients.count - 1) more" }
       add("notices", route, alert, isSevere: isSevere, since: recipients[0].since)
     }
-    if !noticeState.settings.heartbeatError.isEmpty {
+    if !notificationState.settings.heartbeatError.isEmpty {
       let alert = Alert(
-        message: "The heartbeat is not being delivered: \(noticeState.settings.heartbeatError)",
+        message:
+          "The heartbeat is not being delivered: \(notificationState.settings.heartbeatError)",
         nextStep: "Check the heartbeat URL with 'clusterctl notification setup'.")
       add("heartbeat", "", alert)
     }

@@ -109,9 +109,9 @@ extension StateMachine {
   /// Notifications that are merely waiting for their digest do not cause an alert.
   private func unreachableRecipients(_ visibility: Visibility) -> [AlertReport.UnreachableRecipient]
   {
-    var blocked = noticeStatistics.blocked
+    var blocked = notificationStatistics.blocked
     if visibility.isLimited, !blocked.isEmpty {
-      let visible = noticeState.outboxes.notices.values.lazy.filter {
+      let visible = notificationState.outboxes.notifications.values.lazy.filter {
         $0.endTime == nil && visibility.shows(job: RecordID(text: $0.jobId) ?? .none)
       }
       let recipients = Set(visible.map(\.recipient))

@@ -83,7 +83,7 @@ extension Rendering {
     guard let problem else { return JobHealth(state: .healthy) }
     var health = problem.message
     if problem.reason == .lastRunFailed {
-      let failure = machine.noticeState.watches[machine.jobs[job: job].id].failure
+      let failure = machine.notificationState.watches[machine.jobs[job: job].id].failure
       // The error of a flow may come from a step whose job is hidden.
       if let failure, failure.part == .none || visibility.shows(job: failure.partJob) {
         health.cause = JobHealth.readable(error: failure.error)

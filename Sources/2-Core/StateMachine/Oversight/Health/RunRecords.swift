@@ -63,9 +63,9 @@ struct LastFailure: Hashable, Sendable {
     record.flag(incident.isAllowed)
   }
 
-  func describe(in notice: inout JobNotice) {
-    (notice.reason, notice.error, notice.exitCode) = (reason, error, exitCode)
-    (notice.attempt, notice.host) = (UInt32(attempt), host)
+  func describe(in notification: inout JobNotice) {
+    (notification.reason, notification.error, notification.exitCode) = (reason, error, exitCode)
+    (notification.attempt, notification.host) = (UInt32(attempt), host)
   }
 }
 

@@ -41,12 +41,12 @@ extension StateMachine {
     if let limit = policy.successWithin, !version.follows(.watchdog) {
       // A pause excuses a missing success only once. Otherwise a daily freeze would hide the
       // problem forever.
-      var watch = noticeState.watches[id]
+      var watch = notificationState.watches[id]
       let since = successExpectedSince(of: job, within: limit, at: time)
       if let since, since > jobs[job: job].counts.statistics.lastSuccess.time {
         watch.expectedSince = since
       }
-      noticeState.watches.set(watch, of: id, &output)
+      notificationState.watches.set(watch, of: id, &output)
       if since == nil { next = time + limit }
     }
     var reader = HealthReader(at: time)
@@ -55,14 +55,14 @@ extension StateMachine {
     // are still watched.
     let isOld = ended == nil && (!isInService(job) || isRetiredSinceFailure(job))
     let due = all.filter { $0.notifyTime <= time && !(isOld && $0.state == .failing) }
-    var watch = noticeState.watches[id]
+    var watch = notificationState.watches[id]
     if due.isEmpty, watch.alerts.contains(.failed), let run = revival(of: job, at: time) {
-      var notice = JobNotice(kind: .recovered, host: watch.failure?.host ?? "")
+      var notification = JobNotice(kind: .recovered, host: watch.failure?.host ?? "")
       (watch.alerts, watch.lapsed) = ([], [])
-      noticeState.watches.set(watch, of: id, &output)
-      address(&notice, from: job, run)
-      addEvent(for: notice, run)
-      recover(job, with: notice, policy, &output)
+      notificationState.watches.set(watch, of: id, &output)
+      address(&notification, from: job, run)
+      addEvent(for: notification, run)
+      recover(job, with: notification, policy, &output)
     }
     if version.follows(.incidents) {
       next = min(next, report(due, among: all, of: job, policy, after: ended, &output))
@@ -71,26 +71,26 @@ extension StateMachine {
     }
     for problem in all where problem.notifyTime > time { next = min(next, problem.notifyTime) }
     if jobs[job: job].live > 0 { next = min(next, time + checkInterval(of: job, policy)) }
-    watch = noticeState.watches[id]
+    watch = notificationState.watches[id]
     watch.nextCheck = next
-    noticeState.watches.set(watch, of: id, &output)
+    notificationState.watches.set(watch, of: id, &output)
   }
 
-  func notice(about problem: JobProblem, of job: Int32) -> JobNotice {
-    var notice = JobNotice(
+  func notification(about problem: JobProblem, of job: Int32) -> JobNotice {
+    var notification = JobNotice(
       kind: problem.kind, host: problem.host, reason: problem.detail, limit: problem.limit)
-    notice.health = problem.message
-    address(&notice, from: job, executions.slot(of: problem.execution).map { executions[$0] })
-    notice.execution = problem.message.execution
+    notification.health = problem.message
+    address(&notification, from: job, executions.slot(of: problem.execution).map { executions[$0] })
+    notification.execution = problem.message.execution
     if problem.reason == .lastRunFailed {
-      noticeState.watches[jobs[job: job].id].failure?.describe(in: &notice)
+      notificationState.watches[jobs[job: job].id].failure?.describe(in: &notification)
       if version.follows(.incidents), let flow = problem.flow {
-        notice.health?.execution = flow.text
+        notification.health?.execution = flow.text
       }
     } else if problem.state == .stuck {
-      (notice.reason, notice.limit) = ("WAITING", problem.notifyTime - problem.since)
+      (notification.reason, notification.limit) = ("WAITING", problem.notifyTime - problem.since)
     }
-    return notice
+    return notification
   }
 
   // MARK: The end of a run
@@ -101,7 +101,7 @@ extension StateMachine {
     after execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
   ) {
     let (job, policy) = (execution.job, notifyPolicy(of: execution.job))
-    var watch = noticeState.watches[ended.job]
+    var watch = notificationState.watches[ended.job]
     // Most executions return early here.
     guard
       ended.state.isFailure || policy != nil || watch.failure != nil || !watch.misses.isEmpty
@@ -136,7 +136,7 @@ extension StateMachine {
         forgetMissedRuns(after: execution, in: &watch)
       }
     }
-    noticeState.watches.set(watch, of: ended.job, &output)
+    notificationState.watches.set(watch, of: ended.job, &output)
     if let failure { noteFailedPart(execution, failure, &output) }
     guard let policy else { return }
     let notified = watch.notified
@@ -156,7 +156,7 @@ extension StateMachine {
       guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
       // The output of a job that is known to fail is sent with the messages of its incident.
       // A relapse of a flapping job may end before the next of them, so its output cannot wait.
-      let deliveries = noticeState.incidents.sources[ended.job]?.deliveries ?? []
+      let deliveries = notificationState.incidents.sources[ended.job]?.deliveries ?? []
       let covered = deliveries.filter {
         $0.kind == .failed && ($0.sent == time || isAcknowledged($0))
       }
@@ -166,7 +166,7 @@ extension StateMachine {
       return sendOutput(of: execution, ended, policy, except: informed, &output)
     }
     // The notification of a new failure already includes the log.
-    let informed = noticeState.watches[ended.job].notified.filter {
+    let informed = notificationState.watches[ended.job].notified.filter {
       $0.kind == .failed && !notified.contains($0)
     }
     sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
@@ -207,12 +207,12 @@ extension StateMachine {
     let informed = notifyPolicy(of: step.job).map {
       recipients(of: step.job, $0) { $0.includes(.approvalWanted) }
     }
-    var notice = JobNotice(kind: .approvalWanted)
-    address(&notice, from: executions[top].job, step)
+    var notification = JobNotice(kind: .approvalWanted)
+    address(&notification, from: executions[top].job, step)
     for recipient in recipients(
       of: executions[top].job, policy, wants: { $0.includes(.approvalWanted) })
     where informed?.contains(recipient) != true {
-      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
     }
   }
 
@@ -222,7 +222,7 @@ extension StateMachine {
     after execution: LiveExecution, _ ended: FinishedExecution, _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
   ) {
-    var (watch, reader) = (noticeState.watches[ended.job], HealthReader(at: time))
+    var (watch, reader) = (notificationState.watches[ended.job], HealthReader(at: time))
     var lasting = problems(of: execution.job, &reader).filter { $0.notifyTime <= time }.map(\.kind)
     // If every run of a job is too slow, that is one problem, not one per run.
     let duration = ended.last.started == .epoch ? .zero : time - ended.last.started
@@ -235,7 +235,7 @@ extension StateMachine {
     let over = ended.state == .completed && !hasSkippedWork(ended) ? watch.lapsed : []
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
-    noticeState.watches.set(watch, of: ended.job, &output)
+    notificationState.watches.set(watch, of: ended.job, &output)
     guard !over.isEmpty else {
       if version.follows(.incidents), ended.state == .cancelled || hasSkippedWork(ended) {
         checkSoon(execution.job, &output)
@@ -243,13 +243,13 @@ extension StateMachine {
       return
     }
 
-    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
-    address(&notice, from: execution.job, execution)
-    if watch.alerts.isEmpty { addEvent(for: notice, execution) }
+    var notification = JobNotice(kind: .recovered, host: host(of: ended.last))
+    address(&notification, from: execution.job, execution)
+    if watch.alerts.isEmpty { addEvent(for: notification, execution) }
     guard version.follows(.incidents) else {
-      return recoverInVersion10(execution.job, from: over, with: notice, policy, &output)
+      return recoverInVersion10(execution.job, from: over, with: notification, policy, &output)
     }
-    recover(execution.job, with: notice, policy, &output)
+    recover(execution.job, with: notification, policy, &output)
   }
 
   private mutating func sendOutput(
@@ -258,13 +258,14 @@ extension StateMachine {
   ) {
     let wanted = recipients(of: execution.job, policy) { $0.includes(.output) }
     guard !wanted.isEmpty else { return }
-    var notice = JobNotice(kind: .output, host: host(of: ended.last))
-    address(&notice, from: execution.job, execution)
+    var notification = JobNotice(kind: .output, host: host(of: ended.last))
+    address(&notification, from: execution.job, execution)
     if ended.state.isFailure {
-      LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
+      LastFailure(ended, attempt: execution.attempt, host: notification.host).describe(
+        in: &notification)
     }
     for recipient in wanted where !informed.contains(recipient) {
-      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
     }
   }
 }

@@ -46,13 +46,13 @@ extension StateMachine {
       guard !member.rule.allowsFailure, let slot = executions.slot(of: id) else { return }
       if member.kind == .steps { failure.step = member.name }
       let job = jobs[job: executions[slot].job].id
-      var watch = noticeState.watches[job]
+      var watch = notificationState.watches[job]
       // A job remembers one cause, which the hosts of a run must not take from each other. A silenced
       // host gives way, so that it does not hide the failures on other hosts.
       let isSilenced = silenceEnd(host: watch.failedPart?.failure.host ?? "") != nil
       if !executions[slot].options.isOwnPart, watch.failedPart?.parent != id || isSilenced {
         watch.failedPart = PartFailure(parent: id, failure: failure)
-        noticeState.watches.set(watch, of: job, &output)
+        notificationState.watches.set(watch, of: job, &output)
       }
       if member.kind == .children, flows[id]?.source.policy == .ignore { return }
     }
@@ -65,7 +65,8 @@ extension StateMachine {
   func isReportedByFlow(_ job: Int32, _ problems: [JobProblem], isListed: (Int32) -> Bool) -> Bool {
     let id = jobs[job: job].id
     guard problems.count == 1, problems[0].reason == .lastRunFailed,
-      let incident = noticeState.watches[id].failure?.incident, deadLetters.count(ofJob: id) == 0
+      let incident = notificationState.watches[id].failure?.incident,
+      deadLetters.count(ofJob: id) == 0
     else { return false }
     if incident.isAllowed { return true }
     guard let flow = jobs.slot(of: incident.job), isListed(flow) else { return false }

@@ -21,7 +21,7 @@ extension StateMachine {
     let isRunning = other?.phase == .running
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
 
-    var watch = noticeState.watches[schedules[position].job]
+    var watch = notificationState.watches[schedules[position].job]
     watch.misses.removeAll { $0.cause != .event && schedules.index(of: $0.schedule) == nil }
     let id = schedules[position].id
     if !watch.misses.contains(where: { $0.schedule == id }),
@@ -45,7 +45,7 @@ extension StateMachine {
     {
       watch.lapse(.didNotStart)
     }
-    noticeState.watches.set(watch, of: schedules[position].job, &output)
+    notificationState.watches.set(watch, of: schedules[position].job, &output)
     guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
     checkHealth(of: job, policy, &output)
   }
@@ -100,11 +100,11 @@ extension StateMachine {
   ) {
     if late > 0 { noteMissedRuns(late, .missed, of: position, &output) }
     if let cause { return noteMissedRuns(1, cause, of: position, &output) }
-    var watch = noticeState.watches[schedules[position].job]
+    var watch = notificationState.watches[schedules[position].job]
     guard let index = watch.misses.firstIndex(where: { $0.schedule == schedules[position].id })
     else { return }
     (watch.misses[index].recentCount, watch.misses[index].isRecentlyOverdue) = (0, false)
-    noticeState.watches.set(watch, of: schedules[position].job, &output)
+    notificationState.watches.set(watch, of: schedules[position].job, &output)
   }
 
   /// Clears the missed runs that a completed or failed run has made up for.

@@ -26,7 +26,7 @@ extension StateMachine {
       let own = jobs[version: jobs[job: job].current].definition.policy.notify?.successWithin
       // With `success_within`, the problem begins together with the alert that it explains.
       let expected = max(
-        noticeState.watches[jobs[job: job].id].expectedSince,
+        notificationState.watches[jobs[job: job].id].expectedSince,
         jobs[job: job].counts.statistics.lastSuccess.time)
       let (since, limit) = own.map { (expected, $0) } ?? (skipped.since, Self.maxSkippedTime)
       found.append(

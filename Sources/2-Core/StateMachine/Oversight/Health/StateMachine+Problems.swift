@@ -38,7 +38,7 @@ extension StateMachine {
 
   private func problemsOfHistory(of job: Int32, at now: Instant) -> [JobProblem] {
     var found: [JobProblem] = []
-    let watch = noticeState.watches[jobs[job: job].id]
+    let watch = notificationState.watches[jobs[job: job].id]
     if let since = jobs[job: job].counts.statistics.failingSince, revival(of: job, at: now) == nil {
       let statistics = jobs[job: job].counts.statistics
       let lastState = statistics.history.runs.last { $0.state.isFailure }?.state ?? .failed
@@ -87,7 +87,7 @@ extension StateMachine {
   func revival(of job: Int32, at now: Instant) -> LiveExecution? {
     let isAtBoot = jobs[version: jobs[job: job].current].definition.message.atBoot
     guard isAtBoot, version.follows(.incidents) else { return nil }
-    let host = noticeState.watches[jobs[job: job].id].failure?.host
+    let host = notificationState.watches[jobs[job: job].id].failure?.host
     let failed = jobs[job: job].counts.statistics.lastFailure.execution
     var work = 0
     return parts(of: job, work: &work).map(\.slot)
@@ -191,7 +191,8 @@ extension StateMachine {
     // An attempt from before a restore is not really running. It is only waiting to be declared
     // lost.
     if live.phase == .running {
-      return heldSince == nil && live.granted >= noticeState.watches.released ? live.granted : nil
+      return heldSince == nil && live.granted >= notificationState.watches.released
+        ? live.granted : nil
     }
     guard hasBegunFlow(live.id), let flow = flows[live.id], flow.progress.stage == .running,
       flow.source.kind == .steps || ownNotifyPolicy(of: live.job)?.longerThan != nil,

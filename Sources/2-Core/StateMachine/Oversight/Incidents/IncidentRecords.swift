@@ -108,8 +108,10 @@ struct AlertSource: Hashable, Sendable {
   }
 
   /// Records that all problems are fixed, except for those of the `lasting` kinds.
-  mutating func recover(with notice: JobNotice, lasting: [NotifyPolicy.Kind], at time: Instant) {
-    recovery = notice
+  mutating func recover(
+    with notification: JobNotice, lasting: [NotifyPolicy.Kind], at time: Instant
+  ) {
+    recovery = notification
     for (index, delivery) in deliveries.enumerated()
     where delivery.isUnresolved && !lasting.contains(delivery.kind) {
       (deliveries[index].phase, deliveries[index].ended) = (.recovering, time)

@@ -3,7 +3,7 @@ import Units
 
 /// A current problem of a job or of the cluster.
 struct IncidentAlert {
-  var notice: JobNotice
+  var notification: JobNotice
   var incident: IncidentID
   var topic: UInt64 = 0
   var recipients: [String]
@@ -45,7 +45,7 @@ extension StateMachine {
     _ alerts: [IncidentAlert], of id: RecordID, to audience: AlertAudience,
     _ output: inout ApplyOutput
   ) -> Instant {
-    var source = noticeState.incidents.sources[id] ?? AlertSource()
+    var source = notificationState.incidents.sources[id] ?? AlertSource()
     source.open = alerts.map(\.incident)
     source.deliveries.removeAll { !audience.all.contains($0.recipient) }
     store(source, of: id, &output)
@@ -79,30 +79,33 @@ extension StateMachine {
 
   /// Stores a source, and releases the recoveries that have been waiting for it.
   mutating func store(_ source: AlertSource, of id: RecordID, _ output: inout ApplyOutput) {
-    for thread in noticeState.incidents.set(source, of: id, at: time, &output) {
-      noticeState.incidents.update(thread: thread, &output) { [time] in $0.resolved = time }
+    for thread in notificationState.incidents.set(source, of: id, at: time, &output) {
+      notificationState.incidents.update(thread: thread, &output) { [time] in $0.resolved = time }
       // The recoveries of a flapping thread wait for another day, and their timers fire before then.
-      if noticeState.incidents.threads[thread]?.isFlapping == true { continue }
-      checkSoon(sources: noticeState.incidents.heldByThread[thread], &output)
+      if notificationState.incidents.threads[thread]?.isFlapping == true { continue }
+      checkSoon(sources: notificationState.incidents.heldByThread[thread], &output)
     }
   }
 
   mutating func checkSoon(sources: some Sequence<RecordID>, _ output: inout ApplyOutput) {
     for id in sources.sorted() {
-      var watch = noticeState.watches[id]
+      var watch = notificationState.watches[id]
       watch.nextCheck = min(watch.nextCheck, time)
-      noticeState.watches.set(watch, of: id, &output)
+      notificationState.watches.set(watch, of: id, &output)
     }
   }
 
   /// Counts a message that has just been sealed, once for each incident in it.
   mutating func countMessage(to recipient: String, _ output: inout ApplyOutput) {
-    let serials = noticeState.outboxes.byRecipient[recipient]?.sending ?? []
-    let keys = serials.compactMap { noticeState.outboxes.notices[$0] }.compactMap { notice in
-      notice.incident.map { thread(of: IncidentID($0.id), job: notice.job, for: recipient).key }
+    let serials = notificationState.outboxes.byRecipient[recipient]?.sending ?? []
+    let keys = serials.compactMap { notificationState.outboxes.notifications[$0] }.compactMap {
+      notification in
+      notification.incident.map {
+        thread(of: IncidentID($0.id), job: notification.job, for: recipient).key
+      }
     }
     for key in Set(keys).sorted() {
-      noticeState.incidents.update(thread: key, &output) { [time] in
+      notificationState.incidents.update(thread: key, &output) { [time] in
         ($0.messages, $0.lastMessage, $0.isCollecting) = ($0.messages + 1, time, false)
       }
     }
@@ -111,18 +114,22 @@ extension StateMachine {
   /// Takes back the unsent messages that have only reminders, which a wrong time may have made due. The
   /// next check of their sources queues those that really are.
   mutating func withdrawReminders(_ output: inout ApplyOutput) {
-    let waiting = noticeState.outboxes.notices.filter { $1.state == .waiting && $1.incident != nil }
+    let waiting = notificationState.outboxes.notifications.filter {
+      $1.state == .waiting && $1.incident != nil
+    }
     let byThread = Dictionary(grouping: waiting) {
       thread(of: IncidentID($1.incident?.id ?? ""), job: $1.job, for: $1.recipient).key
     }
-    for (key, notices) in byThread.sorted(by: { $0.key < $1.key }) {
-      guard notices.allSatisfy(\.value.reminder),
-        let last = noticeState.incidents.threads[key]?.lastMessage, last > .epoch
+    for (key, notifications) in byThread.sorted(by: { $0.key < $1.key }) {
+      guard notifications.allSatisfy(\.value.reminder),
+        let last = notificationState.incidents.threads[key]?.lastMessage, last > .epoch
       else { continue }
-      for serial in notices.map(\.key).sorted() { noticeState.outboxes.withdraw(serial, &output) }
-      noticeState.incidents.update(thread: key, &output) { $0.isCollecting = false }
-      for id in noticeState.incidents.unresolvedByThread[key].sorted() {
-        guard var source = noticeState.incidents.sources[id] else { continue }
+      for serial in notifications.map(\.key).sorted() {
+        notificationState.outboxes.withdraw(serial, &output)
+      }
+      notificationState.incidents.update(thread: key, &output) { $0.isCollecting = false }
+      for id in notificationState.incidents.unresolvedByThread[key].sorted() {
+        guard var source = notificationState.incidents.sources[id] else { continue }
         for (index, delivery) in source.deliveries.enumerated() where delivery.thread == key {
           source.deliveries[index].sent = min(delivery.sent, last)
         }
@@ -147,37 +154,37 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) -> Int {
     let found = source.deliveries.firstIndex {
-      $0.recipient == recipient && $0.kind == alert.notice.kind
+      $0.recipient == recipient && $0.kind == alert.notification.kind
         && ($0.phase == .inherited || $0.incident == alert.incident && $0.topic == alert.topic)
     }
     let index = found ?? source.deliveries.count
     if found == nil {
-      source.deliveries.append(AlertDelivery(recipient: recipient, kind: alert.notice.kind))
+      source.deliveries.append(AlertDelivery(recipient: recipient, kind: alert.notification.kind))
     }
     var delivery = source.deliveries[index]
-    let (key, isShared) = thread(of: alert.incident, job: alert.notice.job, for: recipient)
-    var thread = noticeState.incidents.threads[key] ?? AlertThread(isShared: isShared)
+    let (key, isShared) = thread(of: alert.incident, job: alert.notification.job, for: recipient)
+    var thread = notificationState.incidents.threads[key] ?? AlertThread(isShared: isShared)
 
     // A job that has not run since can keep an incident open until its cause returns weeks later.
     if let began = alert.incident.host.flatMap({ awayTime(ofHost: $0) }) ?? alert.causeStart,
-      let state = noticeState.incidents.states[alert.incident.key]
+      let state = notificationState.incidents.states[alert.incident.key]
     {
       if let acknowledged = state.acknowledgement?.time, acknowledged < began {
-        noticeState.incidents.set(IncidentState(id: state.id, start: state.start), &output)
-        checkSoon(sources: noticeState.incidents.byIncident[state.id.key], &output)
+        notificationState.incidents.set(IncidentState(id: state.id, start: state.start), &output)
+        checkSoon(sources: notificationState.incidents.byIncident[state.id.key], &output)
       }
       let isRecurrence = began > max(thread.lastMessage, state.start + AlertThread.day)
       if found == nil, isRecurrence { thread.messages = 0 }
     }
     // A run that has a worker but still waits is a new problem, which nobody has acknowledged.
-    if alert.incident.kind != .job, alert.notice.health?.reason == .waitingTooLong {
+    if alert.incident.kind != .job, alert.notification.health?.reason == .waitingTooLong {
       noteFailures(["backlog"], in: alert.incident, &output)
     }
     if delivery.phase == .closed { (delivery.need, delivery.sent) = (.update, .epoch) }
     if delivery.isUnresolved, delivery.need == .reminder, alert.isNew { delivery.need = .update }
     // The recipient believes that the problem is over, which must be corrected at once.
     if thread.hasSentRecovery,
-      delivery.phase == .closed || noticeState.incidents.unresolvedByThread[key].isEmpty
+      delivery.phase == .closed || notificationState.incidents.unresolvedByThread[key].isEmpty
     {
       delivery.need = .urgent
       if delivery.phase == .closed || !thread.isCollecting {
@@ -185,7 +192,7 @@ extension StateMachine {
       }
     }
     // The earlier messages about an outage let the recipient expect that the work would only be late.
-    if found == nil, alert.notice.reason == "ATTEMPT_LOST" { delivery.need = .urgent }
+    if found == nil, alert.notification.reason == "ATTEMPT_LOST" { delivery.need = .urgent }
     if alert.isUrgent {
       delivery.need = .urgent
       noteFailures(["urgent \(time.microseconds)"], in: alert.incident, &output)
@@ -209,7 +216,7 @@ extension StateMachine {
     (delivery.incident, delivery.topic, delivery.thread) = (alert.incident, alert.topic, key)
     delivery.phase = .open
     source.deliveries[index] = delivery
-    noticeState.incidents.set(thread, key: key, &output)
+    notificationState.incidents.set(thread, key: key, &output)
     return index
   }
 
@@ -229,14 +236,16 @@ extension StateMachine {
     guard alert.isRepeated || delivery.need != .reminder else { return .distantFuture }
     let due = dueTime(of: delivery, in: source, audience)
     guard due <= time else { return due }
-    var notice = alert.notice
-    notice.reminder = delivery.need == .reminder
+    var notification = alert.notification
+    notification.reminder = delivery.need == .reminder
     let isOmitted = mutations.contains(.notifiesOnce) && !alert.isNew
     if alert.recipients.contains(delivery.recipient), !isOmitted {
-      queue(notice, for: delivery, &output)
+      queue(notification, for: delivery, &output)
     }
     if delivery.need == .urgent || delivery.need == .afterSilence {
-      noticeState.incidents.update(thread: delivery.thread, &output) { $0.hasSentRecovery = false }
+      notificationState.incidents.update(thread: delivery.thread, &output) {
+        $0.hasSentRecovery = false
+      }
     }
     (source.deliveries[index].need, source.deliveries[index].sent) = (.reminder, time)
     return dueTime(of: source.deliveries[index], in: source, audience)
@@ -247,7 +256,7 @@ extension StateMachine {
   )
     -> Instant
   {
-    let thread = noticeState.incidents.threads[delivery.thread] ?? AlertThread()
+    let thread = notificationState.incidents.threads[delivery.thread] ?? AlertThread()
     switch delivery.need {
     case .urgent, .afterSilence: return time
     case .update:
@@ -269,37 +278,39 @@ extension StateMachine {
   }
 
   func isAcknowledged(_ delivery: AlertDelivery) -> Bool {
-    delivery.incident.flatMap { noticeState.incidents.states[$0.key]?.acknowledgement } != nil
+    delivery.incident.flatMap { notificationState.incidents.states[$0.key]?.acknowledgement } != nil
   }
 
   private mutating func queue(
-    _ notice: JobNotice, for delivery: AlertDelivery, _ output: inout ApplyOutput
+    _ notification: JobNotice, for delivery: AlertDelivery, _ output: inout ApplyOutput
   ) {
-    var (notice, details) = (notice, notice.incident ?? NoticeIncident())
+    var (notification, details) = (notification, notification.incident ?? NoticeIncident())
     if let id = delivery.incident {
-      let affected = noticeState.incidents.unresolvedByThread[delivery.thread]
-      (details.id, details.startTime) = (id.text, noticeState.incidents.states[id.key]?.start)
+      let affected = notificationState.incidents.unresolvedByThread[delivery.thread]
+      (details.id, details.startTime) = (id.text, notificationState.incidents.states[id.key]?.start)
       details.jobCount = UInt32(affected.count - (affected.contains(id.findingID) ? 1 : 0))
     }
-    details.flapping = noticeState.incidents.threads[delivery.thread]?.isFlapping == true
+    details.flapping = notificationState.incidents.threads[delivery.thread]?.isFlapping == true
     details.afterSilence = delivery.need == .afterSilence && delivery.phase == .open
-    notice.incident = details
-    noticeState.outboxes.add(notice, for: delivery.recipient, at: time, &output)
+    notification.incident = details
+    notificationState.outboxes.add(notification, for: delivery.recipient, at: time, &output)
     beginMessage(in: delivery.thread, &output)
   }
 
   /// Lets a thread's other jobs add their news and reminders to a new message. Otherwise frequent
   /// messages about one job would postpone those of the others forever. O(jobs of the thread).
   private mutating func beginMessage(in key: UInt64, _ output: inout ApplyOutput) {
-    guard var thread = noticeState.incidents.threads[key], !thread.isCollecting else { return }
+    guard var thread = notificationState.incidents.threads[key], !thread.isCollecting else {
+      return
+    }
     thread.isCollecting = true
-    noticeState.incidents.set(thread, key: key, &output)
-    let repeated = noticeState.incidents.unresolvedByThread[key].filter { id in
-      noticeState.incidents.sources[id]?.deliveries.contains {
+    notificationState.incidents.set(thread, key: key, &output)
+    let repeated = notificationState.incidents.unresolvedByThread[key].filter { id in
+      notificationState.incidents.sources[id]?.deliveries.contains {
         $0.thread == key && $0.phase == .open && thread.mustRepeat(sent: $0.sent, at: time)
       } == true
     }
-    checkSoon(sources: noticeState.incidents.heldByThread[key].union(repeated), &output)
+    checkSoon(sources: notificationState.incidents.heldByThread[key].union(repeated), &output)
   }
 
   // MARK: Recoveries
@@ -313,29 +324,31 @@ extension StateMachine {
     let own = source.deliveries.enumerated().filter {
       $1.recipient == recipient && $1.phase != .closed
     }
-    guard let notice = source.recovery, own.allSatisfy({ $1.phase == .recovering }),
+    guard let notification = source.recovery, own.allSatisfy({ $1.phase == .recovering }),
       let latest = own.map(\.element).max(by: { recoveryRank($0) < recoveryRank($1) })
     else { return .distantFuture }
     if let due = own.compactMap({ recoveryTime(of: $1) }).max(), due > time { return due }
-    if audience.ofRecovery.contains(recipient) { queue(notice, for: latest, &output) }
+    if audience.ofRecovery.contains(recipient) { queue(notification, for: latest, &output) }
     for (index, delivery) in own {
       source.deliveries[index].phase = .closed
-      noticeState.incidents.update(thread: delivery.thread, &output) { $0.hasSentRecovery = true }
+      notificationState.incidents.update(thread: delivery.thread, &output) {
+        $0.hasSentRecovery = true
+      }
     }
     return .distantFuture
   }
 
   private func recoveryTime(of delivery: AlertDelivery) -> Instant? {
-    noticeState.incidents.threads[delivery.thread]?.recoveryTime(
+    notificationState.incidents.threads[delivery.thread]?.recoveryTime(
       after: delivery.ended,
-      isLast: noticeState.incidents.unresolvedByThread[delivery.thread].isEmpty)
+      isLast: notificationState.incidents.unresolvedByThread[delivery.thread].isEmpty)
   }
 
   /// A job that was in several incidents recovers in the one with the highest rank: one that is sending
   /// a message anyway, or else the one that held the recovery longest. The end of the others may already
   /// have been announced.
   private func recoveryRank(_ delivery: AlertDelivery) -> (release: Instant, sent: Instant) {
-    let thread = noticeState.incidents.threads[delivery.thread] ?? AlertThread()
+    let thread = notificationState.incidents.threads[delivery.thread] ?? AlertThread()
     let release = max(recoveryTime(of: delivery) ?? .epoch, thread.resolved)
     return (thread.isCollecting ? .distantFuture : release, delivery.sent)
   }
@@ -343,7 +356,7 @@ extension StateMachine {
   /// Sends the held recoveries of a job that is being removed, and resolves its alerts in pagers,
   /// because no run can do so any more. A one-off job is removed as soon as it has failed.
   mutating func closeAlerts(ofRemoved job: Int32, _ output: inout ApplyOutput) {
-    guard let source = noticeState.incidents.sources[jobs[job: job].id], !isOneOff(job: job),
+    guard let source = notificationState.incidents.sources[jobs[job: job].id], !isOneOff(job: job),
       let policy = notifyPolicy(of: job)
     else { return }
     for recipient in recoveryRecipients(of: job, policy) {
@@ -361,16 +374,16 @@ extension StateMachine {
   mutating func resolvePagers(
     of job: Int32, _ policy: NotifyPolicy, reason: String, _ output: inout ApplyOutput
   ) {
-    guard var source = noticeState.incidents.sources[jobs[job: job].id] else { return }
-    var notice = JobNotice(kind: .recovered, reason: reason)
-    address(&notice, from: job, nil)
-    notice.incident = NoticeIncident(id: IncidentID(.job, notice.job).text)
+    guard var source = notificationState.incidents.sources[jobs[job: job].id] else { return }
+    var notification = JobNotice(kind: .recovered, reason: reason)
+    address(&notification, from: job, nil)
+    notification.incident = NoticeIncident(id: IncidentID(.job, notification.job).text)
     for pager in recoveryRecipients(of: job, policy) where sendsSeparately(to: pager) {
       let own = source.deliveries.filter { $0.recipient == pager && $0.phase != .closed }
       guard own.contains(where: \.isUnresolved),
         let announced = own.last(where: { $0.sent != .epoch })
       else { continue }
-      queue(notice, for: announced, &output)
+      queue(notification, for: announced, &output)
       source.deliveries.removeAll { $0.recipient == pager }
     }
     store(source, of: jobs[job: job].id, &output)

@@ -8,7 +8,7 @@ extension StateMachine {
     guard !recipients.isEmpty, recipients.allSatisfy({ isUnreachable($0, forJob: id) }) else {
       return []
     }
-    return noticeState.operators.filter { !isUnreachable($0, forJob: id) }
+    return notificationState.operators.filter { !isUnreachable($0, forJob: id) }
   }
 
   /// Returns the recipients of a job's recoveries, including the operators who may have substituted.
@@ -16,33 +16,38 @@ extension StateMachine {
   func recoveryRecipients(of job: Int32, _ policy: NotifyPolicy) -> [String] {
     let own = recipients(of: job, policy) { _ in true }
     return recipients(of: job, policy) { $0.includes(.recovered) }
-      + noticeState.operators.filter { !own.contains($0) }
+      + notificationState.operators.filter { !own.contains($0) }
   }
 
   /// Checks the jobs whose alerts a recipient has not received. O(the recipient's notifications).
   mutating func escalateAlerts(of recipient: String, _ output: inout ApplyOutput) {
-    guard hasDeliveryFinding(recipient), let outbox = noticeState.outboxes.byRecipient[recipient]
+    guard hasDeliveryFinding(recipient),
+      let outbox = notificationState.outboxes.byRecipient[recipient]
     else { return }
     let serials: [UInt64] = outbox.sending + outbox.waiting.values + outbox.rejected.values
-    let ids = serials.compactMap { RecordID(text: noticeState.outboxes.notices[$0]?.jobId ?? "") }
-    checkSoon(sources: ids.filter { noticeState.incidents.sources[$0] != nil }, &output)
+    let ids = serials.compactMap {
+      RecordID(text: notificationState.outboxes.notifications[$0]?.jobId ?? "")
+    }
+    checkSoon(sources: ids.filter { notificationState.incidents.sources[$0] != nil }, &output)
   }
 
   /// Returns whether the recipient's current message has failed, so that later ones must wait.
   func isRetrying(_ recipient: String) -> Bool {
-    noticeState.outboxes.byRecipient[recipient]?.tries ?? 0 > 0
+    notificationState.outboxes.byRecipient[recipient]?.tries ?? 0 > 0
   }
 
   private func isUnreachable(_ recipient: String, forJob id: RecordID) -> Bool {
     guard hasDeliveryFinding(recipient) else { return false }
-    let (job, rejected) = (id.text, noticeState.outboxes.byRecipient[recipient]?.rejected ?? [:])
-    return isRetrying(recipient) || noticeObstacle(for: recipient) != nil
+    let (job, rejected) = (
+      id.text, notificationState.outboxes.byRecipient[recipient]?.rejected ?? [:]
+    )
+    return isRetrying(recipient) || notificationObstacle(for: recipient) != nil
       || rejected.keys.contains { $0.job == job && !$0.isOutput }
   }
 
   /// Waiting for the finding gives the first retries time to succeed.
   private func hasDeliveryFinding(_ recipient: String) -> Bool {
-    let id = IncidentID("notices/\(noticeState.route(to: recipient))")
-    return noticeState.incidents.openFindings[id.findingID] != nil
+    let id = IncidentID("notices/\(notificationState.route(to: recipient))")
+    return notificationState.incidents.openFindings[id.findingID] != nil
   }
 }

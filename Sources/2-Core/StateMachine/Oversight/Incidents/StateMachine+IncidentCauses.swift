@@ -30,7 +30,7 @@ extension StateMachine {
   func incident(of problem: JobProblem, among begun: [JobProblem], of job: Int32) -> IncidentID {
     let (id, own) = (jobs[job: job].id, IncidentID(.job, jobs[job: job].name))
     // The effects of a cause last until the job has run again, and must not look like a new cause.
-    let earlier = noticeState.incidents.sources[id]?.incidents.filter { $0 != own } ?? []
+    let earlier = notificationState.incidents.sources[id]?.incidents.filter { $0 != own } ?? []
     if let cause = problem.sharedCause {
       return cause == "scheduler" ? outage(earlier) : IncidentID(cause)
     }
@@ -55,12 +55,15 @@ extension StateMachine {
         .map { IncidentID(.hosts, $0.host) } ?? own
     case .lastRunFailed where problem.detail == "ATTEMPT_LOST":
       // A loss can be announced before its host counts as away, and must not be announced again.
-      let known = noticeState.incidents.sources[id]?.deliveries.filter { $0.phase == .open } ?? []
+      let known =
+        notificationState.incidents.sources[id]?.deliveries.filter { $0.phase == .open } ?? []
       if known.contains(where: { $0.kind == .failed && $0.incident == own }) { return own }
       return isUnavailable(host: problem.host) || earlier.contains(host) ? host : own
-    case .lastRunFailed where noticeState.watches[id].failure?.attempt == 0:
+    case .lastRunFailed where notificationState.watches[id].failure?.attempt == 0:
       // No attempt has failed, so the run has given up waiting for a host.
-      if let name = noticeState.watches[id].failure?.absentHost { return IncidentID(.hosts, name) }
+      if let name = notificationState.watches[id].failure?.absentHost {
+        return IncidentID(.hosts, name)
+      }
       return earlier.first { $0.kind == .hosts } ?? own
     default: return own
     }

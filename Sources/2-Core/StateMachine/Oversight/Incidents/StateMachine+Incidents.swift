@@ -36,12 +36,14 @@ struct OpenIncident: Sendable {
 extension StateMachine {
   /// The open incidents, oldest first. O(jobs with alerts).
   var openIncidents: [OpenIncident] {
-    noticeState.incidents.states.values.sorted { ($0.start, $0.id.key) < ($1.start, $1.id.key) }
-      .compactMap { openIncident($0.id.text) }
+    notificationState.incidents.states.values.sorted {
+      ($0.start, $0.id.key) < ($1.start, $1.id.key)
+    }
+    .compactMap { openIncident($0.id.text) }
   }
 
   func openIncident(_ text: String) -> OpenIncident? {
-    let (id, table) = (IncidentID(text), noticeState.incidents)
+    let (id, table) = (IncidentID(text), notificationState.incidents)
     guard let state = table.states[id.key] else { return nil }
     func isFlapping(_ member: RecordID) -> Bool {
       table.sources[member]?.deliveries.contains {
@@ -62,17 +64,17 @@ extension StateMachine {
   /// Records what is failing in an incident. An acknowledgement covers only the failures that were
   /// known when it was given, so any other failure withdraws it.
   mutating func noteFailures(_ labels: [String], in id: IncidentID, _ output: inout ApplyOutput) {
-    guard var state = noticeState.incidents.states[id.key] else { return }
+    guard var state = notificationState.incidents.states[id.key] else { return }
     let added = labels.suffix(IncidentState.maxFailures / 2).filter { label in
       !state.failures.contains { $0.utf8.elementsEqual(label.utf8) }
     }
     guard !added.isEmpty else { return }
     if state.acknowledgement != nil {
-      checkSoon(sources: noticeState.incidents.byIncident[id.key], &output)
+      checkSoon(sources: notificationState.incidents.byIncident[id.key], &output)
     }
     state.failures = Array((state.failures + added).suffix(IncidentState.maxFailures))
     state.acknowledgement = nil
-    noticeState.incidents.set(state, &output)
+    notificationState.incidents.set(state, &output)
   }
 
   /// Call this when a silence begins or ends. O(jobs with alerts) for a host, because a job's own
@@ -80,11 +82,11 @@ extension StateMachine {
   mutating func silenceChanged(job: Int32?, host: String, _ output: inout ApplyOutput) {
     if let job { checkSoon(job, &output) }
     guard !host.isEmpty else { return }
-    checkSoon(sources: noticeState.incidents.sources.keys, &output)
+    checkSoon(sources: notificationState.incidents.sources.keys, &output)
     guard silenceEnd(host: host) == nil else { return }
     // A known failure can move between hosts, so only now is it clear that it has outlasted the silence.
-    let failing = noticeState.incidents.sources.filter {
-      noticeState.watches[$0.key].failure?.host == host
+    let failing = notificationState.incidents.sources.filter {
+      notificationState.watches[$0.key].failure?.host == host
     }
     for (id, var source) in failing.sorted(by: { $0.key < $1.key }) {
       for (index, delivery) in source.deliveries.enumerated()
@@ -99,15 +101,17 @@ extension StateMachine {
   /// notification is still on its way. O(jobs with alerts).
   mutating func destinationChanged(_ output: inout ApplyOutput, of isChanged: (String) -> Bool) {
     var undelivered: [String: Set<Outbox.FoldKey>] = [:]
-    for notice in noticeState.outboxes.notices.values where notice.endTime == nil {
-      undelivered[notice.recipient, default: []].insert(Outbox.FoldKey(notice))
+    for notification in notificationState.outboxes.notifications.values
+    where notification.endTime == nil {
+      undelivered[notification.recipient, default: []].insert(Outbox.FoldKey(notification))
     }
-    for (id, var source) in noticeState.incidents.sources.sorted(by: { $0.key < $1.key })
+    for (id, var source) in notificationState.incidents.sources.sorted(by: { $0.key < $1.key })
     where source.deliveries.contains(where: { isChanged($0.recipient) }) {
       for (index, delivery) in source.deliveries.enumerated() where isChanged(delivery.recipient) {
-        var notice = JobNotice(kind: delivery.kind, jobId: source.finding == nil ? id.text : "")
-        notice.incident = delivery.incident.map { NoticeIncident(id: $0.text) }
-        if undelivered[delivery.recipient]?.contains(Outbox.FoldKey(notice)) != true {
+        var notification = JobNotice(
+          kind: delivery.kind, jobId: source.finding == nil ? id.text : "")
+        notification.incident = delivery.incident.map { NoticeIncident(id: $0.text) }
+        if undelivered[delivery.recipient]?.contains(Outbox.FoldKey(notification)) != true {
           source.deliveries[index].need = .urgent
         }
       }
@@ -119,7 +123,7 @@ extension StateMachine {
   // MARK: Findings about the cluster
 
   var openFindings: [ClusterFinding] {
-    noticeState.incidents.openFindings.values.sorted {
+    notificationState.incidents.openFindings.values.sorted {
       $0.key.utf8.lexicographicallyPrecedes($1.key.utf8)
     }
   }
@@ -128,14 +132,14 @@ extension StateMachine {
   /// severe.
   mutating func raise(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
     let id = IncidentID(finding.key)
-    var source = noticeState.incidents.sources[id.findingID] ?? AlertSource()
+    var source = notificationState.incidents.sources[id.findingID] ?? AlertSource()
     let isWorse = finding.isSevere && source.finding?.isSevere == false
     let start = source.finding == nil ? time : nil
     (source.finding, source.open) = (finding, [id])
     store(source, of: id.findingID, &output)
     if finding.check == "notices" {
-      let blocked = noticeStatistics.blocked.map(\.recipient).filter {
-        noticeState.route(to: $0) == finding.subject
+      let blocked = notificationStatistics.blocked.map(\.recipient).filter {
+        notificationState.route(to: $0) == finding.subject
       }
       noteFailures(blocked, in: id, &output)
       for recipient in blocked { escalateAlerts(of: recipient, &output) }
@@ -145,11 +149,11 @@ extension StateMachine {
 
   mutating func endFinding(key: String, _ output: inout ApplyOutput) {
     let id = IncidentID(key).findingID
-    guard let finding = noticeState.incidents.openFindings[id],
-      var source = noticeState.incidents.sources[id]
+    guard let finding = notificationState.incidents.openFindings[id],
+      var source = notificationState.incidents.sources[id]
     else { return }
     source.open = []
-    source.recover(with: notice(.recovered, about: finding), lasting: [], at: time)
+    source.recover(with: notification(.recovered, about: finding), lasting: [], at: time)
     store(source, of: id, &output)
     check(finding, &output)
   }
@@ -159,26 +163,29 @@ extension StateMachine {
     _ finding: ClusterFinding, isWorse: Bool = false, start: Instant? = nil,
     _ output: inout ApplyOutput
   ) {
-    let (id, operators) = (IncidentID(finding.key), noticeState.recipients(of: finding))
+    let (id, operators) = (IncidentID(finding.key), notificationState.recipients(of: finding))
     // An alert about a broken channel skips that channel, where it would arrive after the repair.
     let reachable = operators.filter {
-      finding.check != "notices" || noticeState.route(to: $0) != finding.subject || !isRetrying($0)
+      finding.check != "notices" || notificationState.route(to: $0) != finding.subject
+        || !isRetrying($0)
     }
     let alert = IncidentAlert(
-      notice: notice(.cluster, about: finding), incident: id, recipients: reachable,
+      notification: notification(.cluster, about: finding), incident: id, recipients: reachable,
       cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
       isSilenced: silenceEnd(host: finding.host) != nil, causeStart: start)
     let next = deliver(
-      noticeState.incidents.openFindings[id.findingID] == nil ? [] : [alert], of: id.findingID,
+      notificationState.incidents.openFindings[id.findingID] == nil ? [] : [alert],
+      of: id.findingID,
       to: AlertAudience(all: operators, ofRecovery: operators), &output)
-    noticeState.watches.set(JobWatch(nextCheck: next), of: id.findingID, &output)
+    notificationState.watches.set(JobWatch(nextCheck: next), of: id.findingID, &output)
   }
 
-  private func notice(_ kind: NotifyPolicy.Kind, about finding: ClusterFinding) -> JobNotice {
-    var notice = JobNotice(kind: kind, time: time, count: 1, firstTime: time, host: finding.host)
-    notice.incident = NoticeIncident(
+  private func notification(_ kind: NotifyPolicy.Kind, about finding: ClusterFinding) -> JobNotice {
+    var notification = JobNotice(
+      kind: kind, time: time, count: 1, firstTime: time, host: finding.host)
+    notification.incident = NoticeIncident(
       id: finding.key, finding: finding.message, nextStep: finding.nextStep,
       severe: finding.isSevere)
-    return notice
+    return notification
   }
 }

@@ -10,9 +10,11 @@ extension StateMachine {
     after ended: LiveExecution?, _ output: inout ApplyOutput
   ) -> Instant {
     let id = jobs[job: job].id
-    guard !due.isEmpty || noticeState.incidents.sources[id] != nil else { return .distantFuture }
+    guard !due.isEmpty || notificationState.incidents.sources[id] != nil else {
+      return .distantFuture
+    }
     let begun = all.filter { $0.begins <= time }
-    var (watch, alerts) = (noticeState.watches[id], [IncidentAlert]())
+    var (watch, alerts) = (notificationState.watches[id], [IncidentAlert]())
     // No run will make up for the work that a permanently stopped job has missed.
     let isRetired = isRetired(job)
     var waived: [JobHealth.Reason] = isRetired ? [.runsSkipped] : []
@@ -23,22 +25,23 @@ extension StateMachine {
       if alert.isNew {
         watch.alerts.append(problem.kind)
         addEvent(
-          for: alert.notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
+          for: alert.notification,
+          executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
       }
       // Whoever has resumed a schedule needs to know that the same failure has paused it again.
       if problem.kind == .failed, let ended, let index = schedules.index(of: ended.schedule) {
         alert.isUrgent = schedules[index].isPaused && schedules[index].pausedSince == time
       }
       let isCovered = alerts.contains {
-        $0.notice.kind == problem.kind && $0.incident == alert.incident
+        $0.notification.kind == problem.kind && $0.incident == alert.incident
           && ($0.topic == alert.topic || problem.isSymptom)
       }
       if !isCovered { alerts.append(alert) }
     }
-    noticeState.watches.set(watch, of: id, &output)
+    notificationState.watches.set(watch, of: id, &output)
     if isRetired, alerts.isEmpty { resolvePagers(of: job, policy, reason: "STOPPED", &output) }
     let audience = AlertAudience(
-      all: Set(recipients(of: job, policy) { _ in true } + noticeState.operators).sorted(),
+      all: Set(recipients(of: job, policy) { _ in true } + notificationState.operators).sorted(),
       ofRecovery: recoveryRecipients(of: job, policy),
       ofRecoveryOnly: recipients(of: job, policy) { $0.alerts == [.recovered] },
       sendsReminders: !policy.once, remindEvery: policy.remindEvery)
@@ -49,7 +52,7 @@ extension StateMachine {
     for problem: JobProblem, among begun: [JobProblem], of job: Int32, _ policy: NotifyPolicy
   ) -> IncidentAlert {
     var alert = IncidentAlert(
-      notice: notice(about: problem, of: job),
+      notification: notification(about: problem, of: job),
       incident: incident(of: problem, among: begun, of: job),
       recipients: recipients(of: job, policy) {
         // A cleanup step that cannot start leaves things as broken as one that has failed.
@@ -59,7 +62,7 @@ extension StateMachine {
     alert.isSilenced =
       silenceEnd(job: jobs[job: job].id, host: alert.incident.host ?? problem.host) != nil
     if problem.kind == .failed {
-      alert.notice.incident = NoticeIncident(pausedSchedule: problem.subject)
+      alert.notification.incident = NoticeIncident(pausedSchedule: problem.subject)
     }
     guard alert.incident.kind == .job else { return alert }
     alert.isRepeated = policy.remindEvery != nil || needsReminders(problem, of: job, policy)
@@ -79,7 +82,8 @@ extension StateMachine {
       let code = "\(alert.topic) \(problem.detail)"
       alert.cause =
         isHang
-        ? delay : AlertCause(code, error: alert.notice.error, exitCode: alert.notice.exitCode)
+        ? delay
+        : AlertCause(code, error: alert.notification.error, exitCode: alert.notification.exitCode)
     }
     return alert
   }
@@ -94,13 +98,13 @@ extension StateMachine {
   /// Records a completed run that has ended some of the job's alerts, and sends the recoveries that are
   /// due.
   mutating func recover(
-    _ job: Int32, with notice: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
+    _ job: Int32, with notification: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
-    guard var source = noticeState.incidents.sources[id] else { return }
-    var notice = notice
-    notice.incident = NoticeIncident(id: IncidentID(.job, notice.job).text)
-    source.recover(with: notice, lasting: noticeState.watches[id].alerts, at: time)
+    guard var source = notificationState.incidents.sources[id] else { return }
+    var notification = notification
+    notification.incident = NoticeIncident(id: IncidentID(.job, notification.job).text)
+    source.recover(with: notification, lasting: notificationState.watches[id].alerts, at: time)
     store(source, of: id, &output)
     checkHealth(of: job, policy, &output)
   }
@@ -110,7 +114,7 @@ extension StateMachine {
   mutating func inheritAlerts(_ output: inout ApplyOutput) {
     for job in jobs.order {
       let id = jobs[job: job].id
-      var (watch, source) = (noticeState.watches[id], AlertSource())
+      var (watch, source) = (notificationState.watches[id], AlertSource())
       guard !watch.alerts.isEmpty || !watch.lapsed.isEmpty, let policy = notifyPolicy(of: job)
       else { continue }
       let sent =
@@ -130,7 +134,7 @@ extension StateMachine {
         }
       }
       (watch.notified, watch.lastNotified, watch.nextCheck) = ([], .epoch, time)
-      noticeState.watches.set(watch, of: id, &output)
+      notificationState.watches.set(watch, of: id, &output)
       store(source, of: id, &output)
     }
   }

@@ -6,9 +6,9 @@ extension StateMachine {
   /// Remembers a run that a user has started, because a live execution does not store its origin.
   mutating func noteManualRun(_ run: RecordID, of job: Int32, _ output: inout ApplyOutput) {
     guard version.follows(.incidents), notifyPolicy(of: job) != nil else { return }
-    var watch = noticeState.watches[jobs[job: job].id]
+    var watch = notificationState.watches[jobs[job: job].id]
     watch.manualRuns = Array((watch.manualRuns + [run]).suffix(JobHistory.maxRuns))
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    notificationState.watches.set(watch, of: jobs[job: job].id, &output)
   }
 
   func needsReminders(_ problem: JobProblem, of job: Int32, _ policy: NotifyPolicy) -> Bool {
@@ -21,11 +21,11 @@ extension StateMachine {
     }
     // A failure can also stand for a paused schedule or a missing scheduled run.
     guard problem.reason == .lastRunFailed, problem.subject.isEmpty,
-      noticeState.watchdog[id].verdict.owed == nil
+      notificationState.watchdog[id].verdict.owed == nil
     else { return true }
     let failed = jobs[job: job].counts.statistics.history.runs.filter(\.state.isFailure)
       .suffix(Int(clamping: problem.count))
-    let manual = noticeState.watches[id].manualRuns
+    let manual = notificationState.watches[id].manualRuns
     return failed.count(where: { manual.contains($0.execution) }) < problem.count
   }
 }

@@ -12,12 +12,14 @@ extension StateMachine {
     guard !id.isEmpty else { throw .required("incident") }
     try Bounds.check(text: request.note, "note", StateMachine.maxAlertNote)
     guard let incident = openIncident(id), shows(incident, to: principal),
-      var state = noticeState.incidents.states[IncidentID(id).key]
+      var state = notificationState.incidents.states[IncidentID(id).key]
     else { throw .notFound(.incident, name: id) }
     state.acknowledgement =
       request.undo ? nil : Acknowledgement(time: time, author: principal, note: request.note)
-    noticeState.incidents.set(state, &output)
-    if request.undo { checkSoon(sources: noticeState.incidents.byIncident[state.id.key], &output) }
+    notificationState.incidents.set(state, &output)
+    if request.undo {
+      checkSoon(sources: notificationState.incidents.byIncident[state.id.key], &output)
+    }
     return answer(output) {
       var reader = HealthReader(at: time)
       return view(of: openIncident(id) ?? incident, visibility(for: principal), &reader).encoded()

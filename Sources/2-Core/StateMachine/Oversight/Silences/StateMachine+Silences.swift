@@ -13,8 +13,8 @@ extension StateMachine {
     // A maintenance may be ended after the alerts' timers, or in a later entry. It silences until then.
     let maintenance = hosts.maintenance[host]?.until.map { max($0, time + .microseconds(1)) }
     let end = max(
-      noticeState.silences.find(job: job)?.end ?? .epoch,
-      noticeState.silences.find(host: host)?.end ?? .epoch, maintenance ?? .epoch)
+      notificationState.silences.find(job: job)?.end ?? .epoch,
+      notificationState.silences.find(host: host)?.end ?? .epoch, maintenance ?? .epoch)
     return end > time ? end : nil
   }
 
@@ -35,12 +35,12 @@ extension StateMachine {
       try Bounds.check(text: given.host, "silence.host")
       guard knows(host: given.host) else { throw .notFound(.host, name: given.host) }
     }
-    let count = noticeState.silences.all.count
-    let isNew = noticeState.silences.find(job: silence.job, host: silence.host) == nil
+    let count = notificationState.silences.all.count
+    let isNew = notificationState.silences.find(job: silence.job, host: silence.host) == nil
     if isNew, count >= SilenceTable.maxCount { throw .quota(.silence, count: count) }
     if !request.validateOnly {
       silence.id = entry.nextID()
-      noticeState.silences.put(silence, &output)
+      notificationState.silences.put(silence, &output)
       silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
     }
     return answer(output) { message(of: silence).encoded() }
@@ -50,7 +50,7 @@ extension StateMachine {
     _ request: DeleteSilenceRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard !request.silence.isEmpty else { throw .required("silence") }
-    guard let silence = noticeState.silences[id: request.silence] else {
+    guard let silence = notificationState.silences[id: request.silence] else {
       throw .notFound(.silence, name: request.silence)
     }
     lift(silence, &output)
@@ -58,14 +58,14 @@ extension StateMachine {
   }
 
   mutating func liftExpiredSilences(_ output: inout ApplyOutput) {
-    guard noticeState.silences.soonestEnd <= time else { return }
-    let expired = noticeState.silences.all.filter { $0.end <= time }
+    guard notificationState.silences.soonestEnd <= time else { return }
+    let expired = notificationState.silences.all.filter { $0.end <= time }
     for silence in expired.prefix(StateMachine.maxSilenceEndsPerEntry) { lift(silence, &output) }
   }
 
   /// Removes a silence, and has the problems that it covered reported.
   mutating func lift(_ silence: SilenceState, _ output: inout ApplyOutput) {
-    noticeState.silences.remove(job: silence.job, host: silence.host, &output)
+    notificationState.silences.remove(job: silence.job, host: silence.host, &output)
     silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
   }
 
@@ -79,7 +79,7 @@ extension StateMachine {
   }
 
   func scope(silence text: String) -> CommandScope {
-    let silence = noticeState.silences[id: text] ?? SilenceState()
+    let silence = notificationState.silences[id: text] ?? SilenceState()
     guard silence.host.isEmpty else { return .cluster("host=\(silence.host)") }
     let target = jobs.directory.target(of: silence.job)
     return CommandScope([.init(kind: .silence, name: text, target: target)], subject: target.name)
@@ -102,7 +102,8 @@ extension StateMachine {
       return silence.end > time && (silence.job == .none || visibility.shows(job: silence.job))
     }
     let found = page.select(
-      noticeState.silences.all, key: { $0.id.rawValue }, isShown: isShown, { message(of: $0) },
+      notificationState.silences.all, key: { $0.id.rawValue }, isShown: isShown,
+      { message(of: $0) },
       { _, _ in .none })
     return .answer(
       ListSilencesResponse(silences: found.messages, nextPageToken: found.token).encoded())

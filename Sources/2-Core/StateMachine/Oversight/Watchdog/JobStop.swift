@@ -37,7 +37,7 @@ extension StateMachine {
 
   /// Checks the jobs that have alerts, because a permanent stop may end them. O(jobs with alerts).
   mutating func noteStop(isPermanent: Bool, _ output: inout ApplyOutput) {
-    if isPermanent { checkSoon(sources: noticeState.incidents.sources.keys, &output) }
+    if isPermanent { checkSoon(sources: notificationState.incidents.sources.keys, &output) }
   }
 
   /// Returns whether a failing job has been stopped permanently since it last failed.

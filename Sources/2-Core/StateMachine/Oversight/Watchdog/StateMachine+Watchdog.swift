@@ -5,16 +5,16 @@ import Units
 extension StateMachine {
   /// Whether a scheduled time has created no run for no known reason, and no schedule has created
   /// or skipped a run since. Takes O(1).
-  public var hasUnexplainedMisses: Bool { noticeState.watchdog.blameCount > 0 }
+  public var hasUnexplainedMisses: Bool { notificationState.watchdog.blameCount > 0 }
 
   mutating func recordVerdicts(_ command: VerdictsCommand, _ output: inout ApplyOutput)
     -> CommandOutcome
   {
     for item in command.items where version.follows(.watchdog) {
       guard let job = jobs.slot(of: item.job) else { continue }
-      var record = noticeState.watchdog[item.job]
+      var record = notificationState.watchdog[item.job]
       record.verdict = item.verdict
-      noticeState.watchdog.set(record, of: item.job, &output)
+      notificationState.watchdog.set(record, of: item.job, &output)
       checkSoon(job, &output)
     }
     return .success([])
@@ -23,7 +23,7 @@ extension StateMachine {
   /// Makes the watchdog ignore the scheduled times up to now, because their excuses are unknown.
   mutating func restartWatchdog(_ output: inout ApplyOutput) {
     guard version.follows(.watchdog), !schedules.schedules.isEmpty else { return }
-    noticeState.watchdog.restart(at: time, &output)
+    notificationState.watchdog.restart(at: time, &output)
     for index in schedules.schedules.indices {
       if index % 1_024 == 1_023 { output.onProgress?() }
       noteSkipRequest(of: index, &output)
@@ -35,33 +35,33 @@ extension StateMachine {
     guard version.follows(.watchdog) else { return }
     let (id, job) = (schedules[index].id, schedules[index].job)
     let (count, times) = (Int(schedules[index].skipNext), schedules[index].skipTimes)
-    var record = noticeState.watchdog[job]
+    var record = notificationState.watchdog[job]
     record.skips.removeAll { $0.schedule == id || schedules.index(of: $0.schedule) == nil }
     if count > 0 || !times.isEmpty, let slot = jobs.slot(of: job),
       jobs[job: slot].schedules.prefix(StateMachine.maxWatchedSchedules).contains(id)
     {
       record.skips.append(SkipRequest(schedule: id, since: time, count: count, times: times))
     }
-    noticeState.watchdog.set(record, of: job, &output)
+    notificationState.watchdog.set(record, of: job, &output)
   }
 
   /// Extends the period of `success_within` by the length of a pause that has ended.
   mutating func extendSuccessPeriod(
     ofJob id: RecordID, from since: Instant, to until: Instant, _ output: inout ApplyOutput
   ) {
-    var watch = noticeState.watches[id]
+    var watch = notificationState.watches[id]
     guard version.follows(.watchdog), watch.expectedSince != .epoch, let job = jobs.slot(of: id)
     else { return }
     let start = max(watch.expectedSince, jobs[job: job].counts.statistics.lastSuccess.time)
     watch.expectedSince = start + max(.zero, until - max(start, since))
-    noticeState.watches.set(watch, of: id, &output)
+    notificationState.watches.set(watch, of: id, &output)
   }
 
   /// Stores an overdue scheduled time as owed. Call it before a change that discards that time.
   mutating func keepOverdueRun(of index: Int, _ output: inout ApplyOutput) {
     guard version.follows(.watchdog), heldSince == nil else { return }
     let schedule = schedules[index]
-    var record = noticeState.watchdog[schedule.job]
+    var record = notificationState.watchdog[schedule.job]
     guard record.verdict.owed == nil, schedule.isActive, !schedule.skipsNextRun,
       let due = schedule.nextRun, due > watchdogStart, due < time - schedule.lateness,
       let job = jobs.slot(of: schedule.job)
@@ -69,19 +69,21 @@ extension StateMachine {
     let queue = ownQueue(ofSchedule: index) ?? jobs[version: jobs[job: job].current].queue
     guard stops(of: job, schedule: index, queue: queue, after: due).isEmpty else { return }
     record.verdict.owed = WatchdogVerdict.OwedRun(time: due, schedule: schedule.name)
-    noticeState.watchdog.set(record, of: schedule.job, &output)
+    notificationState.watchdog.set(record, of: schedule.job, &output)
   }
 
   /// Lets a manual trigger replace the run that one of a job's several schedules owes.
   mutating func noteTrigger(of index: Int, _ output: inout ApplyOutput) {
-    var record = noticeState.watchdog[schedules[index].job]
+    var record = notificationState.watchdog[schedules[index].job]
     guard record.verdict.owed?.schedule == schedules[index].name else { return }
     record.triggered = time
-    noticeState.watchdog.set(record, of: schedules[index].job, &output)
+    notificationState.watchdog.set(record, of: schedules[index].job, &output)
   }
 
   /// The scheduled times up to this one cannot be judged.
-  var watchdogStart: Instant { max(noticeState.watchdog.since, noticeState.watches.released) }
+  var watchdogStart: Instant {
+    max(notificationState.watchdog.since, notificationState.watches.released)
+  }
 
   /// Returns the time up to which the job's runs have settled the scheduled times. The runs of one
   /// schedule do not settle the times that another one has silently passed over.
@@ -90,7 +92,7 @@ extension StateMachine {
       jobs[job: job].counts.statistics.lastCompletion,
       jobs[job: job].counts.statistics.lastFailure.time)
     guard let index, jobs[job: job].schedules.count > 1 else { return ended }
-    let triggered = noticeState.watchdog[jobs[job: job].id].triggered
+    let triggered = notificationState.watchdog[jobs[job: job].id].triggered
     return min(ended, max(lastActivity(ofSchedule: index), triggered))
   }
 
@@ -104,7 +106,7 @@ extension StateMachine {
 
   /// Adds the job's verdict and its imposed pause to the other problems that the job has.
   func addVerdict(of job: Int32, at now: Instant, to found: inout [JobProblem]) {
-    let verdict = noticeState.watchdog[jobs[job: job].id].verdict
+    let verdict = notificationState.watchdog[jobs[job: job].id].verdict
     if let pause = imposedPause(of: job) {
       guard pause.kind == .failed,
         let index = found.firstIndex(where: { $0.reason == .lastRunFailed })

@@ -57,16 +57,18 @@ extension StateMachine {
   /// Returns nil if nothing is expected of the job, and it has no verdict to withdraw.
   package func watchedJob(_ id: RecordID, at now: Instant) -> WatchedJob? {
     guard let job = jobs.slot(of: id) else { return nil }
-    let (record, policy) = (noticeState.watchdog[id], ownNotifyPolicy(of: job) ?? NotifyPolicy())
+    let (record, policy) = (
+      notificationState.watchdog[id], ownNotifyPolicy(of: job) ?? NotifyPolicy()
+    )
     let isExpected =
       (jobs[job: job].deletion == .none || jobs[job: job].deletion == .moduleDisabled)
       && (!jobs[job: job].schedules.isEmpty || policy.successWithin != nil
         || jobs[job: job].live > jobs[job: job].running)
     let hasImposedPause = imposedPause(of: job) != nil
     guard isExpected || hasImposedPause || record.verdict != WatchdogVerdict() else { return nil }
-    let (statistics, watch) = (jobs[job: job].counts.statistics, noticeState.watches[id])
+    let (statistics, watch) = (jobs[job: job].counts.statistics, notificationState.watches[id])
     let (success, settled) = (statistics.lastSuccess.time, lastSettlement(of: job))
-    let released = noticeState.watches.released
+    let released = notificationState.watches.released
     var watched = WatchedJob(
       verdict: record.verdict, lastSuccess: success, settled: settled,
       cancellations: statistics.history.runs.map(\.ended).filter { $0 > settled },
@@ -101,7 +103,7 @@ extension StateMachine {
     (duty.settled, duty.lastActivity) = (settled, lastActivity(ofSchedule: index))
     if schedule.lastFired > max(start, settled) { duty.unsettledRun = schedule.lastFired }
     duty.schedule = schedule
-    duty.skips = noticeState.watchdog[schedule.job].skips.first { $0.schedule == schedule.id }
+    duty.skips = notificationState.watchdog[schedule.job].skips.first { $0.schedule == schedule.id }
     duty.earlyRuns = clock.earlyRuns[schedule.id]
     return duty
   }
@@ -121,7 +123,7 @@ extension StateMachine {
       return (live.created, approvalLimit)
     }
     let began = live.attempt == 1 ? live.granted : flows[live.id]?.progress.began ?? .epoch
-    let enabled = noticeState.watches[jobs[job: job].id].enabled
+    let enabled = notificationState.watches[jobs[job: job].id].enabled
     return (max(live.created, live.options.approval?.time ?? .epoch, began, enabled), limit)
   }
 }

@@ -23,7 +23,7 @@ extension StateMachine {
     notifyFlow(ofApproval: live, &output)
     // The event is deferred, because its listeners must not start while an execution is being
     // created.
-    noticeState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
+    notificationState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
   }
 
   /// Records that the payload was replaced, so that an approval of the earlier payload is refused.

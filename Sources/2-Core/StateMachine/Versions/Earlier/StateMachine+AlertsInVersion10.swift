@@ -21,7 +21,7 @@ extension StateMachine {
     _ problem: JobProblem, of job: Int32, _ policy: NotifyPolicy, after ended: LiveExecution?,
     _ output: inout ApplyOutput
   ) {
-    var watch = noticeState.watches[jobs[job: job].id]
+    var watch = notificationState.watches[jobs[job: job].id]
     let (kind, isNew) = (problem.kind, !watch.alerts.contains(problem.kind))
     let wanted = recipients(of: job, policy) { $0.includes(kind) }
     let known = Set(watch.notified.lazy.filter { $0.kind == kind }.map(\.recipient))
@@ -29,16 +29,19 @@ extension StateMachine {
       !known.contains($0) && (isNew || !mutations.contains(.notifiesOnce))
     }
     guard isNew || !unaware.isEmpty else { return }
-    let notice = notice(about: problem, of: job)
-    for recipient in unaware { noticeState.outboxes.add(notice, for: recipient, at: time, &output) }
+    let notification = notification(about: problem, of: job)
+    for recipient in unaware {
+      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
+    }
     if isNew {
       watch.alerts.append(kind)
-      addEvent(for: notice, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
+      addEvent(
+        for: notification, executions.slot(of: problem.execution).map { executions[$0] } ?? ended)
     }
     watch.notified.removeAll { $0.kind == kind }
     watch.notified += wanted.map { JobWatch.Notified(kind: kind, recipient: $0) }
     if isNew || watch.lastNotified == .epoch { watch.lastNotified = time }
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    notificationState.watches.set(watch, of: jobs[job: job].id, &output)
   }
 
   /// Reminds each recipient of the most urgent problem that it is subscribed to. Returns the time
@@ -47,28 +50,29 @@ extension StateMachine {
     of problems: [JobProblem], every interval: TimeSpan, _ job: Int32, _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
   ) -> Instant {
-    var watch = noticeState.watches[jobs[job: job].id]
+    var watch = notificationState.watches[jobs[job: job].id]
     guard watch.lastNotified + interval <= time else { return watch.lastNotified + interval }
     var reminded: Set<String> = []
     for problem in problems {
-      var notice = notice(about: problem, of: job)
-      notice.reminder = true
+      var notification = notification(about: problem, of: job)
+      notification.reminder = true
       for recipient in recipients(of: job, policy, wants: { $0.includes(problem.kind) })
       where reminded.insert(recipient).inserted {
-        noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+        notificationState.outboxes.add(notification, for: recipient, at: time, &output)
       }
     }
     watch.lastNotified = time
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    notificationState.watches.set(watch, of: jobs[job: job].id, &output)
     return time + interval
   }
 
   /// - Parameter over: the kinds of the alerts that have ended.
   mutating func recoverInVersion10(
-    _ job: Int32, from over: [NotifyPolicy.Kind], with notice: JobNotice, _ policy: NotifyPolicy,
+    _ job: Int32, from over: [NotifyPolicy.Kind], with notification: JobNotice,
+    _ policy: NotifyPolicy,
     _ output: inout ApplyOutput
   ) {
-    let watch = noticeState.watches[jobs[job: job].id]
+    let watch = notificationState.watches[jobs[job: job].id]
     // Pagers resolve incidents by job, so a recipient gets no recovery while another of its alerts
     // for the job is still active.
     let relieved = recipients(of: job, policy) { kinds in
@@ -77,7 +81,7 @@ extension StateMachine {
         && !watch.alerts.contains(where: kinds.includes)
     }
     for recipient in relieved {
-      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
     }
   }
 }

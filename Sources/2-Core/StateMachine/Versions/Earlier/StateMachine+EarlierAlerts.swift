@@ -5,14 +5,15 @@ import Units
 extension StateMachine {
   /// Raises an alert, unless the job already has one of this kind.
   mutating func raiseUpToVersion9(
-    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
+    _ notification: JobNotice, _ job: Int32, _ execution: LiveExecution?,
+    _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
-    var watch = noticeState.watches[id]
-    guard !watch.alerts.contains(notice.kind), notifyPolicy(of: job) != nil else { return }
-    watch.alerts.append(notice.kind)
-    noticeState.watches.set(watch, of: id, &output)
-    report(notice, job, execution, ending: [], &output)
+    var watch = notificationState.watches[id]
+    guard !watch.alerts.contains(notification.kind), notifyPolicy(of: job) != nil else { return }
+    watch.alerts.append(notification.kind)
+    notificationState.watches.set(watch, of: id, &output)
+    report(notification, job, execution, ending: [], &output)
   }
 
   mutating func noteEndUpToVersion9(
@@ -30,13 +31,14 @@ extension StateMachine {
     let over = endAlerts(
       of: job, policy, by: ended, wasLate: execution.options.attempts?.isLate == true, &output)
     guard ended.state != .completed || !over.isEmpty else { return }
-    var notice = JobNotice(kind: .recovered, host: host(of: ended.last))
+    var notification = JobNotice(kind: .recovered, host: host(of: ended.last))
     guard ended.state != .completed else {
-      return report(notice, job, execution, ending: over, &output)
+      return report(notification, job, execution, ending: over, &output)
     }
-    notice.kind = .failed
-    LastFailure(ended, attempt: execution.attempt, host: notice.host).describe(in: &notice)
-    raiseUpToVersion9(notice, job, execution, &output)
+    notification.kind = .failed
+    LastFailure(ended, attempt: execution.attempt, host: notification.host).describe(
+      in: &notification)
+    raiseUpToVersion9(notification, job, execution, &output)
   }
 
   /// Ends the alerts that this execution resolves, and returns those whose recovery should be
@@ -45,7 +47,7 @@ extension StateMachine {
     of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, wasLate: Bool,
     _ output: inout ApplyOutput
   ) -> [NotifyPolicy.Kind] {
-    var watch = noticeState.watches[ended.job]
+    var watch = notificationState.watches[ended.job]
     guard !watch.alerts.isEmpty else { return [] }
     let over = watch.alerts.filter { kind in
       switch kind {
@@ -58,7 +60,7 @@ extension StateMachine {
     guard !over.isEmpty else { return [] }
     watch.alerts.removeAll { over.contains($0) }
     watch.nextCheck = time
-    noticeState.watches.set(watch, of: ended.job, &output)
+    notificationState.watches.set(watch, of: ended.job, &output)
     return over.filter { $0 != .ranTooLong }
   }
 
@@ -79,9 +81,9 @@ extension StateMachine {
     let id = jobs[job: job].id
     let start = checkStart(of: job, within: policy.startLimit, &output)
     let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
-    var watch = noticeState.watches[id]
+    var watch = notificationState.watches[id]
     watch.nextCheck = min(start, success ?? .distantFuture)
-    noticeState.watches.set(watch, of: id, &output)
+    notificationState.watches.set(watch, of: id, &output)
   }
 
   /// Raises an alert if an execution has waited too long, and returns when to check again. An
@@ -105,9 +107,9 @@ extension StateMachine {
     guard let since = successExpectedSince(of: job, within: limit, at: time) else {
       return time + limit
     }
-    var watch = noticeState.watches[jobs[job: job].id]
+    var watch = notificationState.watches[jobs[job: job].id]
     if since > jobs[job: job].counts.statistics.lastSuccess.time { watch.expectedSince = since }
-    noticeState.watches.set(watch, of: jobs[job: job].id, &output)
+    notificationState.watches.set(watch, of: jobs[job: job].id, &output)
     guard since + limit <= time else { return since + limit }
     raiseUpToVersion9(JobNotice(kind: .noSuccess, limit: limit), job, nil, &output)
     return .distantFuture
@@ -128,33 +130,33 @@ extension StateMachine {
     guard let when = overrunTime(of: slot) else { return }
     let item = TimerHeap.Item(when: when, id: executions[slot].id, slot: slot)
     guard isPending(overrun: item) else { return }
-    noticeState.watches.overruns.insert(when, item.id, slot)
-    guard noticeState.watches.overruns.needsRebuild(live: Int(counts.running)) else { return }
-    var overruns = noticeState.watches.overruns
+    notificationState.watches.overruns.insert(when, item.id, slot)
+    guard notificationState.watches.overruns.needsRebuild(live: Int(counts.running)) else { return }
+    var overruns = notificationState.watches.overruns
     overruns.rebuild { isPending(overrun: $0) }
-    noticeState.watches.overruns = overruns
+    notificationState.watches.overruns = overruns
   }
 
   private func isPending(overrun item: TimerHeap.Item) -> Bool {
-    noticeState.watches.lastOverrun < item && executions.slot(of: item.id) == item.slot
+    notificationState.watches.lastOverrun < item && executions.slot(of: item.id) == item.slot
       && executions[item.slot].phase == .running && overrunTime(of: item.slot) == item.when
   }
 
   mutating func removeStaleOverruns() {
-    while let item = noticeState.watches.overruns.first, !isPending(overrun: item) {
-      noticeState.watches.overruns.removeFirst()
+    while let item = notificationState.watches.overruns.first, !isPending(overrun: item) {
+      notificationState.watches.overruns.removeFirst()
     }
   }
 
   mutating func reportOverrun(_ item: TimerHeap.Item, _ output: inout ApplyOutput) {
-    noticeState.watches.markHandled(overrun: item, &output)
+    notificationState.watches.markHandled(overrun: item, &output)
     let execution = executions[item.slot]
     // An attempt from before a restore is not really running. It is only waiting to be declared
     // lost.
-    guard execution.granted >= noticeState.watches.released else { return }
-    let notice = JobNotice(
+    guard execution.granted >= notificationState.watches.released else { return }
+    let notification = JobNotice(
       kind: .ranTooLong, host: host(ofSession: execution.session),
       limit: item.when - execution.granted)
-    raiseUpToVersion9(notice, execution.job, execution, &output)
+    raiseUpToVersion9(notification, execution.job, execution, &output)
   }
 }

@@ -43,7 +43,7 @@ enum IssuerOptions: FlagTable {
       "A PEM file of certificate authorities to trust in addition to the system's.",
       valueName: "file", completion: .file(), clearFlag: "no-trust"
     ) {
-      let pem = try NoticeSettingsOptions.read($0[0], for: "--trust")
+      let pem = try NotificationSettingsOptions.read($0[0], for: "--trust")
       return ["trusted_certificates": .text(String(decoding: pem, as: UTF8.self))]
     },
     FlagRow(
