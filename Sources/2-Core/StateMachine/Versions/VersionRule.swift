@@ -291,6 +291,9 @@ public struct VersionRule: Sendable {
   public static let oneOffCommands = VersionRule(since: .v10)
   /// An imported job records where it came from.
   public static let importRecords = VersionRule(since: .v10)
+
+  // MARK: Version 11
+
   /// Problems with one cause form an incident, whose notifications are limited and repeated daily.
   public static let incidents = VersionRule(since: .v11)
   /// The operators are notified of the cluster's findings, and a withheld heartbeat is recorded.

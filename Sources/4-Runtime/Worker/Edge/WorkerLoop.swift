@@ -173,7 +173,7 @@ public final class WorkerLoop {
       leases[lease.token] = lease
       watchStarts()
     }
-    if case .beat(let beat) = message.message, !sendsProblem, beat.machineVersion >= 11 {
+    if case .beat(let beat) = message.message, !sendsProblem, beat.acceptsProblem {
       sendsProblem = true
       if let problem = state.problem { feed(.problem(problem)) }
     }
