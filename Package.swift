@@ -360,7 +360,9 @@ add(
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests",
-      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "Messages", "Units"],
+      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "Messages", "Units"]),
+    tests(
+      "ReleasedLogTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),
     module("ReleasedLog", ["StateMachine", "Messages", "Units"]),
     program(

@@ -131,10 +131,9 @@ import Units
   /// Together, these logs contain every kind of record.
   @Test(
     arguments: Sample.oneIn(
-      8, of: ReleasedLogTests.logs(of: "0.4.0").filter { !$0.contains("requests") }))
+      8, of: RecordedLogs.names(of: "0.4.0").filter { !$0.contains("requests") }))
   func memoryMatchesTheRecordsAfterARewindOfAnOldState(name: String) throws {
-    let file = ReleasedLogTests.folder.appendingPathComponent(name)
-    let entries = try ReleasedLog(Bytes(Data(contentsOf: file))).entries
+    let entries = try RecordedLogs.read(name).entries
     var node = SingleNode(wantsAnswers: false, version: StateMachine.firstVersion)
     for (number, entry) in entries.enumerated() {
       node.output.removeAll()

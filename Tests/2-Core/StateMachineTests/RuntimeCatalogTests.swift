@@ -12,13 +12,12 @@ import Units
   private func recordedEvents() throws -> [EventRecord] {
     var events: [EventRecord] = []
     let wanted = Set(RuntimeEvents.names).subtracting(newerEvents().map(\.name))
-    let logs = ReleasedLogTests.logs(of: "0.2.0")
+    let logs = RecordedLogs.names(of: "0.2.0")
     let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
     for name in first + logs.filter({ !first.contains($0) })
     where !wanted.isSubset(of: events.map(\.name)) {
-      let file = ReleasedLogTests.folder.appendingPathComponent(name)
       var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
-      for entry in try ReleasedLog(Bytes(Data(contentsOf: file))).entries {
+      for entry in try RecordedLogs.read(name).entries {
         output.removeAll()
         guard let batch = entry.batch else {
           machine.advance(index: entry.index, term: entry.term)

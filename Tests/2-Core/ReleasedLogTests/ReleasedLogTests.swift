@@ -1,4 +1,3 @@
-import Foundation
 import ReleasedLog
 import StateMachine
 import Testing
@@ -7,34 +6,17 @@ import Units
 /// A released machine version never changes what it refuses, stores and answers: every log in
 /// `Released` gives the results that were recorded with it (`record-log`).
 @Suite struct ReleasedLogTests {
-  static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-    .appendingPathComponent("Released")
-
-  static let names: [String] = {
-    let found = try? FileManager.default.subpathsOfDirectory(atPath: folder.path)
-    return (found ?? []).filter { $0.hasSuffix(".log") }.sorted()
-  }()
-
-  /// The logs of each release are in a folder of that name, except those of the first.
-  static func logs(of release: String) -> [String] {
-    names.filter { release == "0.1.0" ? !$0.contains("/") : $0.hasPrefix("\(release)/") }
-  }
-
-  private static func read(_ name: String) throws -> ReleasedLog {
-    try ReleasedLog(Bytes(Data(contentsOf: folder.appendingPathComponent(name))))
-  }
-
   /// Records an issue for each difference, and returns whether there was none.
   @discardableResult
   static func replay(_ name: String, adding coverage: inout Coverage) throws -> Bool {
-    let differences = try read(name).replay(adding: &coverage)
+    let differences = try RecordedLogs.read(name).replay(adding: &coverage)
     for difference in differences { Issue.record("\(name), \(difference)") }
     return differences.isEmpty
   }
 
   @Test func releasedLogsAreFound() {
     for (release, count) in ["0.1.0": 8, "0.2.0": 8, "0.3.0": 15, "0.4.0": 23] {
-      #expect(Self.logs(of: release).count == count, "in \(Self.folder.path)")
+      #expect(RecordedLogs.names(of: release).count == count, "release \(release)")
     }
   }
 
@@ -48,9 +30,9 @@ import Units
   @Test func everyReleasedVersionHasLogs() throws {
     for version in MachineVersion.allCases {
       guard let release = version.release else { continue }
-      let isReached = try Self.logs(of: release).contains { name in
+      let isReached = try RecordedLogs.names(of: release).contains { name in
         var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
-        return try Self.read(name).entries.contains { entry in
+        return try RecordedLogs.read(name).entries.contains { entry in
           output.removeAll()
           entry.apply(to: &machine, into: &output)
           return machine.version == version.rawValue
@@ -66,7 +48,10 @@ import Units
   }
 
   /// `ReleasedLogCoverageTests` replays the logs of 0.2.0, 0.3.0 and 0.4.0.
-  @Test(arguments: Set(names).subtracting(["0.2.0", "0.3.0", "0.4.0"].flatMap(logs(of:))).sorted())
+  @Test(
+    arguments: Set(RecordedLogs.names).subtracting(
+      ["0.2.0", "0.3.0", "0.4.0"].flatMap(RecordedLogs.names(of:))
+    ).sorted())
   func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
     var coverage = Coverage()
     try Self.replay(name, adding: &coverage)

@@ -116,7 +116,7 @@ import Units
   }
 
   @Test func logsOfVersion8GiveTheirResultsAndHoldEveryKindAndRefusal() throws {
-    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.2.0")) else { return }
+    guard let coverage = try replay(RecordedLogs.names(of: "0.2.0")) else { return }
     #expect(coverage.versions.keys.sorted() == Array(1...8))
     #expect(ReleasedKinds.version8.count == 74)
     expect(
@@ -125,7 +125,7 @@ import Units
   }
 
   @Test func logsOfVersion9GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.3.0")) else { return }
+    guard let coverage = try replay(RecordedLogs.names(of: "0.3.0")) else { return }
     #expect(coverage.versions.keys.sorted() == [2, 8, 9])
     let counts = try #require(coverage.versions[9])
     #expect(ReleasedKinds.version9.count == 116)
@@ -138,7 +138,7 @@ import Units
   }
 
   @Test func logsOfVersion10GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
-    guard let coverage = try replay(ReleasedLogTests.logs(of: "0.4.0")) else { return }
+    guard let coverage = try replay(RecordedLogs.names(of: "0.4.0")) else { return }
     #expect(coverage.versions.keys.sorted() == [2, 8, 9, 10])
     let counts = try #require(coverage.versions[10])
     #expect(ReleasedKinds.version10.count == 129)
