@@ -10,17 +10,17 @@ public import Units
 /// current version cannot take part in the cluster.
 ///
 /// The behavior of a released version never changes. Versions 1 and 2 are implemented in
-/// `Version2`, which must not be edited. A later version may change until a build that knows it is
-/// released. After that, the next change takes the next number, and a `VersionRule`
-/// guards the change wherever it is applied or encoded. A new command kind, record or field
-/// is proposed only after the cluster has reached its version.
+/// `Version2`, where an edit must not change anything that is stored or answered. A later version
+/// may change until a build that knows it is released. After that, the next change takes the next
+/// number, and a `VersionRule` guards the change wherever it is applied or encoded. A new command
+/// kind, record or field is proposed only after the cluster has reached its version.
 public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Every build knows this version, and a new cluster starts with it.
   case v1 = 1
   /// Attempts record how they ended, so that a repeated report can be answered.
   case v2
   /// `VersionRule` lists what each of these versions changed.
-  case v3, v4, v5, v6, v7, v8, v9, v10, v11
+  case v3, v4, v5, v6, v7, v8, v9, v10, v11, v12
 
   /// The release whose newest version this is. It freezes this version and all earlier ones.
   public var release: String? {
@@ -29,7 +29,8 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
     case .v8: "0.2.0"
     case .v9: "0.3.0"
     case .v10: "0.4.0"
-    case .v1, .v3, .v4, .v5, .v6, .v7, .v11: nil
+    case .v11: "0.5.0"
+    case .v1, .v3, .v4, .v5, .v6, .v7, .v12: nil
     }
   }
 
@@ -48,7 +49,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
 extension StateMachine {
   public static let firstVersion = MachineVersion.v1.rawValue
   /// The newest version that this build knows.
-  public static let newestVersion = MachineVersion.v11.rawValue
+  public static let newestVersion = MachineVersion.v12.rawValue
 
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
