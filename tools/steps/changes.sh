@@ -1,8 +1,10 @@
 # shellcheck shell=bash
-# Finds the slow steps that test files changed on this branch, so that a plain tools/test runs those steps too.
+# Finds the slow steps and the test targets that cover the files changed on this branch, so that a plain tools/test
+# runs them too.
 
 # Each row has the form "STEPS: PATH", where PATH is a file or directory that the steps test.
 watched_paths=(
+  'scripts: '{.ci,tools/{test,steps,kits,generate,generator},Tests/{RunnerTests,GeneratorTests}}
   'simulator: 'Sources/2-Core/{Raft,StateMachine,Replica,Scheduler,Journal,Cron}
   'simulator: 'Sources/6-Lab/{Simulator,Checkers,Workload,simulate}
   'cost: 'Sources/{1-Values/{Units,Messages},2-Core/{Raft,Journal,StateMachine,Scheduler,Replica}}
@@ -11,7 +13,7 @@ watched_paths=(
   'fuzz: '{Sources/3-IO/{HTTP2,YAML},Sources/2-Core/{JSONSchema,JobImport,Cron},Tests/6-Lab/Fuzz}
   'load processes: '{Sources/4-Runtime/Node,Tests/5-Programs/ProcessTests}
   'commands: '{Sources/5-Programs/{Control,ControlMain,clusterd,clusterctl},Sources/0-System/CLazyRocksDB}
-  'commands: 'Tests/5-Programs/ProcessTests
+  'commands: '{Tests/5-Programs/ProcessTests,docs/start/tutorial.md}
   'python: '{Sources/3-IO/{GRPC,HTTP2},Sources/4-Runtime/Services,proto/carillon}
   'py-library: '{proto/python,docs/guides/{python,python-application,node}.md,Tests/InteropTests/library}
   'py-library: 'docs/guides/python-{jobs,workers}.md
@@ -34,15 +36,39 @@ watched_paths=(
   'upgrade: '{tools/rolling,tools/upgrade,proto/carillon,Sources/2-Core/StateMachine/Runs/Flows}
 )
 
-# Prints the steps whose paths have changed, committed or not, since this branch left the upstream branch. In a
-# fresh clone origin/HEAD is the commit that is checked out, so nothing has changed.
-changed_steps() {
-  local base row path
+# changed_files PATH...: prints the files that have changed, committed or not, since this branch left the upstream
+# branch. In a fresh clone origin/HEAD is the commit that is checked out, so nothing has changed.
+changed_files() {
+  local base
   base=$(git merge-base HEAD origin/HEAD 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null) || return 0
+  git diff --name-only --no-renames "$base" -- "$@"
+  git ls-files --others --exclude-standard -- "$@"
+}
+
+changed_steps() {
+  local row
   for row in "${watched_paths[@]}"; do
-    path=${row#*: }
-    if ! git diff --quiet "$base" -- "$path" || [ -n "$(git ls-files --others --exclude-standard -- "$path")" ]; then
-      tr ' ' '\n' <<<"${row%%:*}"
-    fi
+    [ -z "$(changed_files "${row#*: }")" ] || tr ' ' '\n' <<<"${row%%:*}"
+  done | sort -u
+}
+
+# importers MODULE DIRECTORY...: prints the names of those target directories that import the module.
+importers() {
+  { grep -rlsE --include='*.swift' "^(@\w+ |\w+ )*import (\w+ )?$1(\.|$)" "${@:2}" || true; } | cut -d / -f 3 | sort -u
+}
+
+# covering_targets MODULE: prints the test targets that import the module. If there are none, prints those that cover
+# the modules which import it.
+covering_targets() {
+  local module
+  ! importers "$1" Tests/[0-9]*/*Tests | grep . || return 0
+  for module in $(importers "$1" Sources/*/*); do covering_targets "$module"; done
+}
+
+# Prints the test targets that have changed, or that cover a changed module.
+changed_targets() {
+  local name
+  for name in $(changed_files Sources 'Tests/[0-9]*' Tests/Support | cut -d / -f 3 | sort -u); do
+    if [[ $name == *Tests ]]; then echo "$name"; else covering_targets "$name"; fi
   done | sort -u
 }

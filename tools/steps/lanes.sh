@@ -57,7 +57,7 @@ run_step() {
   printf '\n== %s%s\n' "$name" "${2:+ begins}"
   # Do not use `||` here, because it would disable errexit inside the step.
   set +e
-  (set -e; "${command[@]}") 2>&1 | if [ $# -gt 1 ]; then cat >"$log"; else tee "$log"; fi
+  (trap 'times >"$work/$name.cpu"' EXIT; set -e; "${command[@]}") 2>&1 | if [ $# -gt 1 ]; then cat >"$log"; else tee "$log"; fi
   status=${PIPESTATUS[0]}
   set -e
   [ "$status" -eq 0 ] || { count 0 1; echo "$status" >"$work/$name.status"; }
@@ -73,8 +73,13 @@ run_step() {
     [ $# -eq 1 ] || { printf '\n== %s\n' "$name"; cat "$log"; }
     print_slowest | tee -a "$log"
     printf -- '-- %s took %d s\n' "$name" $((EPOCHSECONDS - began))
-    echo "$name $((began - started)) $((EPOCHSECONDS - began)) $passed $failed $skipped" >&9
+    echo "$name $((began - started)) $((EPOCHSECONDS - began)) $passed $failed $skipped $(cpu_seconds "$name")" >&9
   } 9>>"$work/times"
+}
+
+# cpu_seconds STEP: prints the CPU time of the step, and of all processes that were waited for below it.
+cpu_seconds() {
+  cat "$work/$1.cpu" 2>/dev/null | tr ' ' '\n' | awk -F m '{ sum += 60 * $1 + $2 } END { printf "%d", sum }' || true
 }
 
 # run_lane NUMBER STEPS [held]
@@ -187,15 +192,18 @@ print_failures() {
   done <"$work/times"
 }
 
+print_left_out() { [ -z "${left_out:-}" ] || printf '\n%s\n' "$left_out" | fold -s -w 110; }
+
 # finish [STATUS]: prints the failures, the table of steps and the totals. If a test failed, exits with STATUS
 # (default: 1).
 finish() {
   local passed failed skipped=''
   print_failures
   echo
-  { echo 'step start seconds passed failed skipped'; sort -s -n -k 2,2 "$work/times"; } |
-    awk '{ printf "%-14s %6s %8s %7s %7s %8s\n", $1, $2, $3, $4, $5, $6 }' | tee "$logs/times.txt"
+  { echo 'step start seconds passed failed skipped cpu'; sort -s -n -k 2,2 "$work/times"; } |
+    awk '{ printf "%-14s %6s %8s %7s %7s %8s %6s\n", $1, $2, $3, $4, $5, $6, $7 }' | tee "$logs/times.txt"
   cat "$work/skipped" "$work/retried"
+  print_left_out
   [ ! -s "$work/skipped" ] || skipped=", $(wc -l <"$work/skipped") skipped"
   read -r passed failed < <(total "$work"/*.counts)
   printf '\nthe run took %d s\n%d passed, %d failed%s\n' $((EPOCHSECONDS - started)) "$passed" "$failed" "$skipped"

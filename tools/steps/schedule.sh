@@ -18,7 +18,7 @@ run_schedule() {
 
   alone target filter
   # The first lane is CPU-bound, while the second lane mostly waits until it reaches the seeds.
-  side_by_side unit 'unit-io smoke seeds'
+  side_by_side 'core changed unit' 'smoke seeds unit-io scripts'
   alone swift-library
 
   # A plain tools/test must also finish on a machine that is never idle.

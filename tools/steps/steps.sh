@@ -4,14 +4,25 @@
 bin=.build/debug
 mapfile -t kits < <(tools/kits)
 
+# The test targets that every tools/test runs.
+core_targets=(TidyTests RaftTests JournalTests StorageTests CronTests SchedulerTests ReplicaTests ReleasedLogTests)
+
+# Prints the other targets with unit tests. ProcessTests has steps of its own.
+other_targets() {
+  local folder
+  for folder in Tests/[0-9]*/*Tests; do
+    [ ! -d "$folder" ] || is_among "${folder##*/}" ProcessTests "${core_targets[@]}" || echo "${folder##*/}"
+  done
+}
+
 steps=() parts=()
 declare -A level_of=() part_of=() subjects=() additions=()
 # describe NAME LEVEL PART SUBJECT [WHAT --full ADDS]
-# LEVEL is `first` (tools/test), `slow` (--slow), `full` (only --full), or `always`. Each step of the first three
-# levels belongs to exactly one PART, so the parts together are the whole of --full.
+# LEVEL is `core` (tools/test), `all` (--all), `slow` (--slow), `full` (only --full), or `auto` for a step that is
+# added when it is needed. Every other step belongs to exactly one PART, so the parts together are the whole of --full.
 describe() {
   steps+=("$1") level_of[$1]=$2 part_of[$1]=$3 subjects[$1]=$4 additions[$1]=${5:-}
-  [ "$2" = always ] || is_among "$3" "${parts[@]}" || parts+=("$3")
+  [ "$2" = auto ] || is_among "$3" "${parts[@]}" || parts+=("$3")
 }
 
 list_steps() {
@@ -28,18 +39,18 @@ list_steps() {
 
 is_root() { [ "$(id -u)" -eq 0 ]; }
 
-# Succeeds if a step beyond the first level is selected. Such steps need more packages and more programs.
+# Succeeds if a slow step is selected. Such steps need more packages and more programs.
 has_slow_steps() {
   local name
   for name in "${selected[@]}"; do ! is_among "${level_of[$name]:-}" slow full || return 0; done
   return 1
 }
 
-# swift_tests GROUP: runs one group of Swift tests. A test's tags determine its group; see swift_tests.py.
+# swift_tests GROUP [OPTION...]: runs one group of Swift tests. A test's tags determine its group; see swift_tests.py.
 swift_tests() {
   local flags=(--bin ".build/${only:+only/$only/}debug")
   [ "$full" = no ] && [ -z "$only" ] || flags+=(--full)
-  tests python3 -u tools/steps/swift_tests.py "${flags[@]}" "$1"
+  tests python3 -u tools/steps/swift_tests.py "${flags[@]}" "$@"
 }
 
 python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
@@ -49,7 +60,7 @@ python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
 # Installs the libraries that the build needs. The step `setup` installs everything else during the build.
 step_libraries() { if has_slow_steps; then tools/setup --package; else tools/setup; fi; }
 
-describe setup always - "install the Debian and Python packages that the selected steps need"
+describe setup auto - "install the Debian and Python packages that the selected steps need"
 step_setup() {
   local flags=(--unit-tests)
   ! has_slow_steps || flags=(--tests)
@@ -66,10 +77,13 @@ step_setup() {
   fi
 }
 
-describe build always - "the unoptimized build, without warnings or unlisted imports" "the programs that no test runs"
+describe build auto - "the unoptimized build, without warnings or unlisted imports" "the programs that no test runs"
 step_build() {
-  local flags=(--tests --lean)
-  ! is_selected seeds || flags=(--tests simulate)
+  local flags=(--tests "${core_targets[@]}" "${added_targets[@]}" clusterd clusterctl simulate)
+  if is_selected unit || is_selected unit-io || is_selected filter; then
+    flags=(--tests --lean)
+    ! is_selected seeds || flags=(--tests simulate)
+  fi
   ! has_slow_steps || flags=(--tests simulate bench fuzz grpc-interop)
   [ "$full" = no ] || flags=(--tests)
   [ -z "$only" ] || flags=(--only "$only")
@@ -84,36 +98,43 @@ step_filter() {
 
 step_target() { if [ -n "$filter" ]; then step_filter; else swift_tests all; fi; }
 
-# The first level
+# The core
 
-describe check first unit "formatting, generated code, shell scripts and Python types"
+describe check core unit "formatting, generated code, shell scripts and Python types"
 step_check() { tools/check --no-build; }
 
-describe unit first unit "unit tests without I/O, and the tests of tools/test and tools/generate" \
+describe core core unit "unit tests of consensus, storage and scheduling, and the logs of earlier releases" \
   "every seed and case of the long tests"
-step_unit() {
-  swift_tests unit
-  tests python3 -B -m unittest discover -v -s Tests/RunnerTests
-  tests python3 -B -m unittest discover -v -s Tests/GeneratorTests
-}
+step_core() { swift_tests all --targets "${core_targets[@]}"; }
 
-describe unit-io first unit "unit tests that wait for timers, sockets and processes"
-step_unit_io() { swift_tests unit-io; }
+describe changed auto - "the other unit tests that cover the changes since the upstream branch"
+step_changed() { [ ${#added_targets[@]} -eq 0 ] || swift_tests all --targets "${added_targets[@]}"; }
 
-describe smoke first unit "real nodes: the tutorial, a killed leader, a REST call and a handler in each language"
-step_smoke() {
-  swift_tests smoke
-  python_tests smoke
-}
+describe smoke core unit "real nodes: a command, a killed leader, a REST call and a handler in each language"
+step_smoke() { python_tests smoke; }
 
 # All short runs draw from the 2,000 seeds of --full, in ten blocks of 200.
-describe seeds first simulator "simulated clusters: 20 seeds chosen by the commit hash"
+describe seeds core simulator "simulated clusters: 20 seeds chosen by the commit hash"
 step_seeds() {
   # These seeds come from the block that follows the block of the step `simulator`.
   local first=$((($(sample_below 100) * 20 + 200) % 2000))
   # Overwrite freed memory, so that a use after free crashes reliably.
   tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
     tools/simulate --debug --no-build --seeds $first..$((first + 19))
+}
+
+# The other unit tests
+
+describe unit all unit "the other unit tests without I/O" "every seed and case of the long tests"
+step_unit() { swift_tests unit --except "${core_targets[@]}"; }
+
+describe unit-io all unit "the other unit tests that wait for timers, sockets and processes"
+step_unit_io() { swift_tests unit-io --except "${core_targets[@]}"; }
+
+describe scripts all unit "the tests of tools/test and tools/generate"
+step_scripts() {
+  tests python3 -B -m unittest discover -v -s Tests/RunnerTests
+  tests python3 -B -m unittest discover -v -s Tests/GeneratorTests
 }
 
 # The slow steps
@@ -152,7 +173,7 @@ describe processes slow processes "real nodes with damaged bytes, renewed certif
   "a flipped byte in every class of file"
 step_processes() { swift_tests processes; }
 
-describe commands slow processes "real nodes without load: startup, error handling, and the commands in the manual"
+describe commands slow processes "real nodes without load: startup, error handling, the tutorial and the manual's commands"
 step_commands() { swift_tests commands; }
 
 describe failpoints slow processes "a fault in each of the 15 scenarios that reach failpoints" \
@@ -270,19 +291,28 @@ find_programs() {
   return 1
 }
 
+# is_upgraded_from KIT: succeeds if this run tests upgrades from the kit's release. A short run tests those from the
+# newest release, and from one older release that the commit hash selects.
+is_upgraded_from() {
+  local older=$((${#kits[@]} > 1 ? ${#kits[@]} - 1 : 1))
+  [ "$full" = yes ] || is_among "${1##*/}" "${kits[-1]##*/}" "${kits[$(sample_below $older)]##*/}"
+}
+
 for kit in "${kits[@]}"; do
-  describe "kit-${kit##*/}" slow releases "an earlier release: its data, clients and commands, and its kit's upgrade"
+  describe "kit-${kit##*/}" slow releases "an earlier release: its data, clients and commands, and its kit's upgrade" \
+    "$([ "$kit" = "${kits[-1]}" ] || echo "the upgrade, which the older kits otherwise run in turn")"
 done
 step_kit() {
   local kit=Tests/ReleaseTests/$1 old
   tests own_network env CORRECTED=Tests/ReleaseTests/corrected PYTHON="$PWD/Tests/ReleaseTests/python" \
     "$kit/check" $bin
+  is_upgraded_from "$1" || { echo "this sample tests the rolling upgrade of another kit"; return; }
   find_programs "$1" "the rolling upgrade" || return 0
   tests own_network env OLD="$old" "$kit/rolling" $bin
 }
 
 describe upgrade slow releases "rolling upgrades while flows run, and from the newest release under every write method" \
-  "every write method from every release"
+  "both from every release"
 step_upgrade() {
   local kit old from=("${kits[@]}")
   [ "$full" = yes ] || from=("${kits[-1]}")
@@ -293,6 +323,7 @@ step_upgrade() {
   done
   # The first two releases have no flows.
   for kit in "${kits[@]:2}"; do
+    is_upgraded_from "$kit" || continue
     echo "flows from ${kit##*/}"
     find_programs "$kit" "the upgrade of flows" || continue
     tests tools/upgrade/flows.py "$old" $bin

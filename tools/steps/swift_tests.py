@@ -32,7 +32,6 @@ WAITING_TARGETS = HOST_TARGETS | {
     for module in ("Node", "Services", "Recovery", "Client", "Gateway", "GRPC", "Telemetry")
 }
 PROCESS_GROUPS = {
-    "smoke": "smoke",
     "underLoad": "load",
     "withoutLoad": "commands",
     "failpoints": "failpoints",
@@ -249,28 +248,36 @@ def repeat(regex: str) -> str:
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument(
-        "group", choices=[*GROUPS, "all"], help="all: every group of a build with a single target"
+        "group", choices=[*GROUPS, "all"], help="all: every group, for the targets in --targets"
     )
     parser.add_argument("--bin", default=".build/debug", help="the directory of the test program")
     parser.add_argument(
         "--full", action="store_true", help="include the tests that are tagged fullOnly"
+    )
+    parser.add_argument("--targets", nargs="+", help="run only these targets (default: all)")
+    parser.add_argument(
+        "--except", dest="omitted", nargs="+", default=[], help="omit these targets"
     )
     options = parser.parse_args()
     # Ctrl-C must not wait for the shards that are still queued.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
 
     runner = Runner([str(SWIFT_TEST), "--bin", options.bin])
-    if options.group != "all" and (stale := stale_names(runner.tests)):
+    built = {test.target for test in runner.tests}
+    targets = set(options.targets or built) - set(options.omitted)
+    if stale := sorted(targets - built) if options.group == "all" else stale_names(runner.tests):
         sys.exit(
             f"tools/test: found no Swift tests for {', '.join(stale)}. If a target or a tag was renamed, update "
-            "tools/steps/swift_tests.py; otherwise this toolchain does not report tags"
+            "tools/steps; otherwise this toolchain does not report tags"
         )
     total = failed = 0
     for group in GROUPS if options.group == "all" else [options.group]:
         tests = [
             test
             for test in runner.tests
-            if test.group == group and (options.full or "fullOnly" not in test.tags)
+            if test.group == group
+            and test.target in targets
+            and (options.full or "fullOnly" not in test.tags)
         ]
         if tests:
             total += len(tests)

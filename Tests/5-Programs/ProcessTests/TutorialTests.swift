@@ -3,7 +3,7 @@ import Testing
 
 /// Runs the commands of `docs/start/tutorial.md`, and checks what its text says about their output.
 extension ProcessTests {
-  @Suite(.tags(.smoke)) struct TutorialTests {
+  @Suite(.tags(.withoutLoad)) struct TutorialTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("start/tutorial").run(

@@ -12,9 +12,6 @@ extension Tag {
 
   // The remaining tags assign the suites of ProcessTests to steps. The default step is `processes`.
 
-  /// The suite runs in the step `smoke`, as part of every `tools/test`.
-  @Tag package static var smoke: Self
-
   /// The suite needs a certain rate or latency from its nodes, and runs in the step `load`.
   @Tag package static var underLoad: Self
 
