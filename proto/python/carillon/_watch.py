@@ -12,14 +12,12 @@ import time
 import types
 import weakref
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any, Protocol
 
 import grpc
 
 from . import api
-
-if TYPE_CHECKING:
-    from ._nodes import Nodes
+from ._members import Members
 
 #: Seconds in which a node must respond. It responds from memory, however slow its disk is.
 _TIMEOUT = 2
@@ -31,6 +29,16 @@ _watches: set[Watch] = set()
 #: Held while a watch works, during a fork, and from the exit on. All watches share the lock, so that it
 #: also holds back a watch that has only just been created.
 _lock = threading.RLock()
+
+
+class Connector(Protocol):
+    """What a watch needs from the client that owns it."""
+
+    members: Members
+
+    def connect(self, address: str) -> grpc.Channel: ...
+
+    def metadata(self) -> tuple[tuple[str, str], ...]: ...
 
 
 @dataclass
@@ -50,7 +58,7 @@ class _Check:
 
 
 class Watch:
-    def __init__(self, nodes: Nodes) -> None:
+    def __init__(self, nodes: Connector) -> None:
         # The addresses to check again. An empty one only wakes the thread. A signal handler or the
         # garbage collector may use a SimpleQueue.
         self._requests: queue.SimpleQueue[str] = queue.SimpleQueue()
