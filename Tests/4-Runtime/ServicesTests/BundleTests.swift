@@ -8,7 +8,7 @@ import Units
 @testable import Services
 
 /// Tests bundle uploads. A bundle that workers could not unpack is rejected before it can be used.
-@Suite struct BundleTests {
+@Suite(.serialized, .sharesClusters) struct BundleTests {
   /// Runs a command in an empty directory and returns the file `out` that it creates.
   private static func made(_ command: String) throws -> Bytes {
     let directory = try TemporaryDirectory()
@@ -65,7 +65,7 @@ import Units
   }
 
   @Test func refusesWhatNoWorkerCouldUnpack() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     // A bundle of three chunks whose last entry is invalid, and a bundle of one chunk.
     let noise = "head -c 600000 /dev/urandom > a"
     let link = "ln -s a link; tar -cf out a link"
@@ -90,7 +90,7 @@ import Units
   /// An upload is interrupted. Before it is resumed, another client sends different bytes under its
   /// hash.
   @Test func wrongDataDeletesNoChunksOfACorrectUpload() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let whole = try BundleTests.made("head -c 600000 /dev/urandom > a; tar -czf out a")
     let first = 256 << 10
     #expect(try await BundleTests.upload(whole, upTo: first, to: cluster)?.code != .ok)

@@ -6,7 +6,7 @@ import Testing
 import Units
 
 /// The node that receives a request limits the length of its lists, in every kind of call.
-@Suite(.serialized) struct LongListTests {
+@Suite(.serialized, .sharesClusters) struct LongListTests {
   static let many = FieldCount.maxInMessage + 1
 
   @Test func writesAndStreamsRefuseLongLists() async throws {
@@ -31,7 +31,7 @@ import Units
   }
 
   @Test func clientStreamsRefuseManyFields() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let unknownFields = Bytes((0..<Self.many).flatMap { _ in [0xF8, 7, 1] })
     let methods = [
       Methods.WorkerService.work, Methods.ModuleService.uploadBundle,
@@ -62,7 +62,7 @@ import Units
   }
 
   @Test func filterOfASubscriptionIsBounded() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let cases = [
       (256, 64, ""), (257, 1, "filter.names: too many items (257): the limit is 256"),
       (1, 16_385, "filter.names: the text is too long (16385 bytes): the limit is 16384 bytes"),
@@ -87,7 +87,7 @@ import Units
   /// The path of each string below the long key would contain a copy of that key.
   @Test(arguments: [100_000, 1 << 20]) func manifestWithManyMistakesIsCheap(_ key: Int) async throws
   {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let texts = Array(repeating: #""\u0000""#, count: 15_000).joined(separator: ",")
     let manifest = Bytes("{\"\(String(repeating: "k", count: key))\":[\(texts)]}".utf8)
     let applied = try await cluster.call(

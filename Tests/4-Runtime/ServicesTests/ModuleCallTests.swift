@@ -6,7 +6,7 @@ import Units
 @testable import Services
 
 /// Tests calls that read the store before they are applied, and their responses to a retry.
-@Suite struct ModuleCallTests {
+@Suite(.serialized, .sharesClusters) struct ModuleCallTests {
   typealias Modules = Methods.ModuleService
   typealias Executions = Methods.ExecutionService
 
@@ -18,7 +18,7 @@ import Units
 
   @Test("a rollback applies the previous version, once for each idempotency key")
   func rollback() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     for release in 1...2 {
       let request = ApplyModuleRequest(
         manifest: ModuleCallTests.manifest("\(release)", retries: release), enable: true)
@@ -40,10 +40,10 @@ import Units
 
   @Test("a dry run requeues nothing, and a retried requeue gets the original response")
   func requeue() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let made: EnqueueResponse = try await cluster.ask(
-      0, Executions.enqueue, EnqueueRequest(job: "a"))
+      0, Executions.enqueue, EnqueueRequest(job: cluster.job))
     let _: Execution = try await cluster.ask(
       0, Executions.cancelExecution, CancelExecutionRequest(execution: made.execution))
     var request = RequeueExecutionsRequest(selection: Selection(ids: [made.execution]))
@@ -57,7 +57,7 @@ import Units
       0, Executions.requeueExecutions, request)
     #expect(left.items.first?.error?.reason == "EXECUTION_NOT_FAILED")
     let before: ListExecutionsResponse = try await cluster.ask(
-      0, Executions.listExecutions, ListExecutionsRequest())
+      0, Executions.listExecutions, ListExecutionsRequest(job: cluster.job))
     #expect(before.executions.count == 1)
 
     request.failedOnly = false
@@ -79,7 +79,7 @@ import Units
 
   @Test("a manifest's errors are reported with their line numbers")
   func validate() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let text = #"""
       {"name": "m", "capabilities": {"jobs": {"handlers": [
         {"name": "a", "handler": "a.sh", "priority": 12},

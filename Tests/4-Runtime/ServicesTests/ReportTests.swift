@@ -8,7 +8,7 @@ import Units
 
 /// Tests invalid reports and manifests. Each is rejected individually, without affecting the
 /// others.
-@Suite(.serialized) struct ReportTests {
+@Suite(.serialized, .sharesClusters) struct ReportTests {
   static func result(_ stream: Stream, _ sequence: UInt64) async throws -> WorkResponse.Result {
     try await stream.next("result \(sequence)") { bytes -> WorkResponse.Result? in
       guard case .results(let results)? = try? WorkResponse(decoding: bytes).message else {
@@ -20,7 +20,7 @@ import Units
 
   @Test("an unreadable report is rejected, and the stream continues")
   func unreadable() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let (stream, _) = try await WorkStreamTests.open(cluster, 0)
     try await stream.send(WorkStreamTests.credit(4))
@@ -66,7 +66,7 @@ import Units
 
   @Test("a completion that is rejected at any stage is not retried")
   func rejectedCompletions() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let (stream, _) = try await WorkStreamTests.open(cluster, 0)
     try await stream.send(WorkStreamTests.credit(4))
@@ -97,7 +97,7 @@ import Units
 
   @Test("log lines without a length are stored, and other bytes are rejected")
   func lines() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let (stream, welcome) = try await WorkStreamTests.open(cluster, 0)
     try await stream.send(WorkStreamTests.credit(4))
@@ -127,7 +127,7 @@ import Units
 
   @Test("a manifest with a NUL character is rejected, and the error names the field")
   func manifest() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     let texts = [
       (#""description": "copied from a sheet\u0000""#, "manifest/description"),
       (

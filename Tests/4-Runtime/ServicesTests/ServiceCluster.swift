@@ -19,6 +19,12 @@ final class ServiceCluster: Sendable {
   let nodes: [RunningNode]
   private let connections: NIOLoopBound<Connections>
   private let isStopped = Mutex(false)
+  private let guest: String?
+
+  /// The name of the job that `ServicesTests.job` creates.
+  var job: String { guest ?? "a" }
+  /// That job's queue, or nil for the default one.
+  var queue: String? { guest }
 
   final class Connections {
     var all: [ClientConnection] = []
@@ -41,6 +47,20 @@ final class ServiceCluster: Sendable {
       newest = min(newest, options.machineVersion)
       nodes.append(try await host.start(options))
     }
+    let cluster = try await connect(to: nodes, on: host, client: client)
+    try await cluster.eventually("\(count) voters, and the machine version that all know") {
+      let status = try await cluster.status(0)
+      return status.voters == UInt32(count) && !status.changeInProgress
+        && status.machineVersion == UInt64(newest)
+    }
+    return cluster
+  }
+
+  /// - Parameter guest: the name of a test that uses the nodes without owning them.
+  static func connect(
+    to nodes: [RunningNode], on host: NodeHost, as guest: String? = nil,
+    client: ClientOptions = ClientOptions()
+  ) async throws -> ServiceCluster {
     let loop = host.group.next()
     let addresses = nodes.map(\.address)
     let connections = try await loop.submit {
@@ -53,19 +73,14 @@ final class ServiceCluster: Sendable {
       }
       return NIOLoopBound(connections, eventLoop: loop)
     }.get()
-    let cluster = ServiceCluster(host, loop, nodes, connections)
-    try await cluster.eventually("\(count) voters, and the machine version that all know") {
-      let status = try await cluster.status(0)
-      return status.voters == UInt32(count) && !status.changeInProgress
-        && status.machineVersion == UInt64(newest)
-    }
-    return cluster
+    return ServiceCluster(host, loop, nodes, connections, guest: guest)
   }
 
   private init(
     _ host: NodeHost, _ loop: any EventLoop, _ nodes: [RunningNode],
-    _ connections: NIOLoopBound<Connections>
+    _ connections: NIOLoopBound<Connections>, guest: String?
   ) {
+    self.guest = guest
     self.host = host
     self.loop = loop
     self.nodes = nodes
@@ -87,6 +102,7 @@ final class ServiceCluster: Sendable {
     isStopped.withLock { $0 = true }
     let connections = connections
     try await loop.submit { for connection in connections.value.all { connection.close() } }.get()
+    guard guest == nil else { return }
     for node in nodes { await node.stop() }
     try await host.shutDown()
   }

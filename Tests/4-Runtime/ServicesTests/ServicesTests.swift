@@ -9,12 +9,12 @@ import Units
 @testable import Services
 
 /// Tests the API on real nodes.
-@Suite(.serialized) struct ServicesTests {
+@Suite(.serialized, .sharesClusters) struct ServicesTests {
   typealias Executions = Methods.ExecutionService
 
   @Test("a node compacts its state, even if the request is sent to another node")
   func compact() async throws {
-    let cluster = try await ServiceCluster.start()
+    let cluster = try await ServiceCluster.shared()
     try await ServicesTests.job(cluster)
     let method = Methods.MaintenanceService.compact
     let names = try await cluster.status(0).members.map(\.name)
@@ -32,11 +32,11 @@ import Units
 
   @Test("a finished execution is deleted once, and a retry gets the original response")
   func delete() async throws {
-    let cluster = try await ServiceCluster.start()
+    let cluster = try await ServiceCluster.shared()
     try await ServicesTests.job(cluster)
     for node in 0..<3 {
       let made: EnqueueResponse = try await cluster.ask(
-        node, Executions.enqueue, EnqueueRequest(job: "a"))
+        node, Executions.enqueue, EnqueueRequest(job: cluster.job))
       let live = try await cluster.call(
         node, Executions.deleteExecution, DeleteExecutionRequest(execution: made.execution))
       #expect(live.code == .failedPrecondition, "\(live.text)")
@@ -60,17 +60,18 @@ import Units
   }
 
   static func job(_ cluster: ServiceCluster) async throws {
-    let _: Job = try await cluster.ask(
-      0, Methods.JobService.createJob, CreateJobRequest(job: Job(name: "a", handler: "run")))
+    var job = Job(name: cluster.job, handler: "run")
+    if let queue = cluster.queue { job.queue = queue }
+    let _: Job = try await cluster.ask(0, Methods.JobService.createJob, CreateJobRequest(job: job))
   }
 
   @Test("AwaitExecution responds when the execution ends, or with its state before the deadline")
   func awaited() async throws {
     typealias Executions = Methods.ExecutionService
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let made: EnqueueResponse = try await cluster.ask(
-      0, Executions.enqueue, EnqueueRequest(job: "a"))
+      0, Executions.enqueue, EnqueueRequest(job: cluster.job))
     let request = AwaitExecutionRequest(execution: made.execution)
     try await cluster.eventually("an answer before the deadline") {
       let answer = try await cluster.call(
@@ -128,12 +129,12 @@ import Units
   @Test(
     "every node accepts a large batch as a whole, and names the item that is invalid")
   func largeBatches() async throws {
-    let cluster = try await ServiceCluster.start()
+    let cluster = try await ServiceCluster.shared()
     try await ServicesTests.job(cluster)
     var batch = EnqueueBatchRequest()
     for number in 0..<2_000 {
       let labels = (0..<8).map { Label("label-\($0)", "\(number)") }
-      batch.requests.append(EnqueueRequest(job: "a", labels: labels))
+      batch.requests.append(EnqueueRequest(job: cluster.job, labels: labels))
     }
     for node in 0..<3 {
       let made: EnqueueBatchResponse = try await cluster.ask(
@@ -141,7 +142,7 @@ import Units
       #expect(made.responses.count == 2_000)
     }
     let list: ListExecutionsResponse = try await cluster.ask(
-      0, Executions.listExecutions, ListExecutionsRequest(pageSize: 1, job: "a"))
+      0, Executions.listExecutions, ListExecutionsRequest(pageSize: 1, job: cluster.job))
     #expect(
       list.counts.map(\.count).max() == 2_000, "a repeat under its key makes no more: \(list.json)")
     batch.requests[1_999].payload = Bytes("{".utf8)
@@ -156,21 +157,21 @@ import Units
 
   @Test("a dry run changes nothing")
   func validateOnly() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     var create = CreateJobRequest(job: Job(name: "b", handler: "run"))
     create.validateOnly = true
     #expect(try await cluster.call(0, Methods.JobService.createJob, create).code == .ok)
     let get = try await cluster.call(0, Methods.JobService.getJob, GetJobRequest(job: "b"))
     #expect(get.code == .notFound)
-    var enqueue = EnqueueRequest(job: "a")
+    var enqueue = EnqueueRequest(job: cluster.job)
     enqueue.validateOnly = true
     #expect(try await cluster.call(0, Executions.enqueue, enqueue).code == .ok)
     var wrong = EnqueueRequest(job: "nobody")
     wrong.validateOnly = true
     #expect(try await cluster.call(0, Executions.enqueue, wrong).code == .notFound)
     let list: ListExecutionsResponse = try await cluster.ask(
-      0, Executions.listExecutions, ListExecutionsRequest())
+      0, Executions.listExecutions, ListExecutionsRequest(job: cluster.job))
     #expect(list.executions.isEmpty)
     try await cluster.stop()
   }
@@ -263,7 +264,7 @@ import Units
 
   @Test("ambiguous expressions are rejected or get a warning")
   func dialects() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     func preview(_ cron: String) async throws -> ServiceCluster.Answer {
       var definition = Schedule()
       definition.timing = .cron(cron)
@@ -280,7 +281,7 @@ import Units
     // A node of release 0.1.0 may lead this cluster, and it cannot parse the expression.
     let old = try await ServiceCluster.start(1) { $0.machineVersion = 2 }
     try await ServicesTests.job(old)
-    var schedule = Schedule(name: "s", job: "a")
+    var schedule = Schedule(name: "s", job: cluster.job)
     schedule.timing = .cron("0 7 * * FRI-MON")
     let refused = try await old.call(
       0, Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))

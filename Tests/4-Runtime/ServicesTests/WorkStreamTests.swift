@@ -7,7 +7,7 @@ import Units
 @testable import Services
 
 /// Tests a worker's stream on real nodes, message by message.
-@Suite(.serialized) struct WorkStreamTests {
+@Suite(.serialized, .sharesClusters) struct WorkStreamTests {
   static let method = Methods.WorkerService.work
 
   static func hello(
@@ -25,6 +25,11 @@ import Units
   static func open(
     _ cluster: ServiceCluster, _ node: Int, _ first: WorkRequest = hello(), by token: String? = nil
   ) async throws -> (stream: Stream, welcome: Welcome) {
+    var first = first
+    if let queue = cluster.queue, case .hello(var hello)? = first.message {
+      hello.queues = [queue]
+      first.message = .hello(hello)
+    }
     let stream = try await cluster.open(node, method, first.encoded(), by: token)
     let welcome = try await stream.next("Welcome") { bytes -> Welcome? in
       guard case .welcome(let welcome)? = try? WorkResponse(decoding: bytes).message else {
@@ -49,13 +54,13 @@ import Units
 
   static func enqueue(_ cluster: ServiceCluster, _ node: Int = 0) async throws -> String {
     let made: EnqueueResponse = try await cluster.ask(
-      node, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a"))
+      node, Methods.ExecutionService.enqueue, EnqueueRequest(job: cluster.job))
     return made.execution
   }
 
   @Test("a second stream takes over the session, and keeps it when the first stream ends")
   func replaced() async throws {
-    let cluster = try await ServiceCluster.start()
+    let cluster = try await ServiceCluster.shared()
     try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 0)
@@ -73,7 +78,7 @@ import Units
 
   @Test(arguments: [false, true])
   func goodbyeHandsBackASentLeaseOnlyIfTheWorkerDeniesReceivingIt(denies: Bool) async throws {
-    let cluster = try await ServiceCluster.start()
+    let cluster = try await ServiceCluster.shared()
     try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     let (stream, _) = try await WorkStreamTests.open(cluster, 0)
@@ -91,7 +96,7 @@ import Units
 
   @Test(arguments: [[], ["outputs", "parameters"]] as [[String]])
   func cancelledLeaseIsNotResentAndKeepsNoCredit(features: [String]) async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await cluster.keepSilentSessions()
     try await ServicesTests.job(cluster)
     var hello = Hello(name: "w", version: "1")
@@ -151,7 +156,7 @@ import Units
 
   @Test("a worker learns of a drain immediately, and again when it reconnects")
   func drain() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 0)
     try await first.send(WorkStreamTests.credit(4))
@@ -178,7 +183,7 @@ import Units
 
   @Test("closing a session ends its stream with SESSION_EXPIRED")
   func closed() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.shared(1)
     try await ServicesTests.job(cluster)
     let (first, welcome) = try await WorkStreamTests.open(cluster, 0)
     let _: Empty = try await cluster.ask(
