@@ -65,15 +65,17 @@ class Clone(unittest.TestCase):
 class Selection(Clone):
     def test_full_runs_every_listed_step_once(self):
         listed = re.findall(r"^[a-z][\w-]+", self.output("tools/test", "--list-steps"), re.M)
-        self.assertCountEqual(self.steps("--full"), set(listed) - PREPARATION)
+        self.assertCountEqual(self.steps("--full"), set(listed) - PREPARATION - {"changed"})
 
     def test_the_parts_together_are_the_full_run(self):
         parts = self.output("tools/test", "--list-parts").split()
         together = [step for part in parts for step in self.steps("--full", "--part", part)]
         self.assertCountEqual(together, self.steps("--full"))
 
-    def test_ci_is_the_first_level_and_the_slow_steps(self):
-        self.assertCountEqual(self.steps(), ["check", "unit", "unit-io", "smoke", "seeds"])
+    def test_ci_is_the_core_and_the_slow_steps(self):
+        self.assertCountEqual(self.steps(), ["check", "core", "smoke", "seeds"])
+        self.assertCountEqual(self.steps("--all"), [*self.steps(), "unit", "unit-io", "scripts"])
+        self.assertLessEqual(set(self.steps("--all")), set(self.steps("--ci")))
         self.assertCountEqual(self.steps() + self.steps("--slow"), self.steps("--ci"))
         self.assertLessEqual(
             {"simulator", "cost", "kit-one", "kit-two", "kit-three"}, set(self.steps("--ci"))
@@ -91,6 +93,55 @@ class Selection(Clone):
         self.git("remote", "remove", "origin")
         self.assertEqual(set(self.steps()), first)
 
+    def selected_targets(self):
+        """Returns the test targets that a plain run adds, and those that it says it leaves out."""
+        report = self.run_command("tools/test", "--dry-run").stderr
+        return [set(re.findall(r"\w+Tests", part)) for part in report.split("Left out", 1)]
+
+    def test_changes_add_the_targets_that_import_them(self):
+        for name, text in {
+            "Sources/3-IO/Mail/A.swift": "internal import CMail\n",
+            "Tests/3-IO/MailTests/A.swift": "@testable import Mail\n",
+            "Tests/3-IO/MailboxTests/A.swift": "import Mailbox\nimport TestKit\n",
+            "Tests/4-Runtime/NodeTests/A.swift": "import struct Mail.Message\n",
+            "Tests/2-Core/RaftTests/A.swift": "import Mail\n",
+        }.items():
+            self.write(name, text)
+        self.commit("README.md")
+        self.git("push", "origin", "HEAD:base")
+        self.git("remote", "set-head", "origin", "base")
+        others = {"MailTests", "MailboxTests", "NodeTests"}
+        for changed, added in {
+            "README.md": set(),
+            "Sources/3-IO/Mail/A.swift": {"MailTests", "NodeTests"},
+            "Sources/0-System/CMail/new.c": {"MailTests", "NodeTests"},
+            "Tests/3-IO/MailboxTests/Cases/new.txt": {"MailboxTests"},
+            "Tests/Support/TestKit/A.swift": {"MailboxTests"},
+            "Tests/2-Core/RaftTests/A.swift": set(),
+        }.items():
+            with self.subTest(changed):
+                self.write(changed)
+                self.assertEqual(self.selected_targets(), [added, others - added])
+                self.assertEqual("changed" in self.steps(), bool(added))
+                self.assertNotIn("changed", self.steps("--all"))
+                self.git("stash", "--include-untracked")
+
+    def test_the_older_kits_take_turns_at_the_upgrade(self):
+        self.write("tools/steps/steps.sh", "step_build() { :; }\nfind_programs() { old=; }\n")
+        for kit in "one", "two", "three":
+            for script in "check", "rolling":
+                text = f"#!/bin/sh\necho ran {kit} {script}\n"
+                self.write(f"Tests/ReleaseTests/{kit}/{script}", text).chmod(0o755)
+        kits = "--step kit-one --step kit-two --step kit-three --no-setup".split()
+        for sample, flags, upgraded in (
+            ("0", ["--short"], ["one", "three"]),
+            ("1", ["--short"], ["two", "three"]),
+            ("1", [], ["one", "two", "three"]),
+        ):
+            output = self.output("tools/test", *kits, *flags, CARILLON_SAMPLE=sample)
+            self.assertCountEqual(re.findall(r"^ran (\w+) rolling", output, re.M), upgraded)
+            self.assertEqual(len(re.findall(r"^ran \w+ check", output, re.M)), 3)
+
     def test_a_plain_run_does_not_wait_for_idle_time(self):
         self.write("Sources/2-Core/Raft/Election.swift")
         self.assertIn("simulator", self.output("tools/test", "--dry-run").splitlines())
@@ -107,6 +158,8 @@ class Selection(Clone):
         for line in (
             "--slow --full",
             "--ci --quick",
+            "--all --slow",
+            "--all --step unit",
             "--part unit",
             "--full --part nothing",
             "--full --part unit --step unit",

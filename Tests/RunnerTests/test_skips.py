@@ -46,7 +46,7 @@ class Skips(Clone):
         self.write("cases.py", PYTHON_TESTS)
         self.write("tools/steps/steps.sh", "step_rest() { tests python3 -m unittest -v cases; }\n")
         output = self.run_step("rest", 0, "1 passed, 0 failed, 2 skipped")
-        self.assertRegex(output, r"\nrest +\d+ +\d+ +1 +0 +2\n")
+        self.assertRegex(output, r"\nrest +\d+ +\d+ +1 +0 +2 +\d+\n")
         self.assertEqual(
             re.findall(r"^skipped in rest: (.*)", output, re.M),
             ["cases.A.test_plain: needs root", "cases.A.test_prints: needs the host's cron"],

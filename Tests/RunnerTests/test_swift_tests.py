@@ -78,5 +78,5 @@ class SwiftTests(unittest.TestCase):
 
     def test_a_target_or_group_without_tests_is_noticed(self):
         stale = swift_tests.stale_names(self.runner.tests)
-        self.assertLessEqual({"NodeTests", "smoke"}, set(stale))
+        self.assertLessEqual({"NodeTests", "load"}, set(stale))
         self.assertNotIn("unit-io", stale)

@@ -36,19 +36,20 @@ watched_paths=(
   'upgrade: '{tools/rolling,tools/upgrade,proto/carillon,Sources/2-Core/StateMachine/Runs/Flows}
 )
 
-# changed_files PATH...: prints the files that have changed, committed or not, since this branch left the upstream
-# branch. In a fresh clone origin/HEAD is the commit that is checked out, so nothing has changed.
+# Prints the files that have changed, committed or not, since this branch left the upstream branch. In a fresh clone
+# origin/HEAD is the commit that is checked out, so nothing has changed.
 changed_files() {
   local base
   base=$(git merge-base HEAD origin/HEAD 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null) || return 0
-  git diff --name-only --no-renames "$base" -- "$@"
-  git ls-files --others --exclude-standard -- "$@"
+  git diff --name-only --no-renames "$base"
+  git ls-files --others --exclude-standard
 }
 
 changed_steps() {
-  local row
+  local row files
+  files=$'\n'$(changed_files | sed 's,$,/,')
   for row in "${watched_paths[@]}"; do
-    [ -z "$(changed_files "${row#*: }")" ] || tr ' ' '\n' <<<"${row%%:*}"
+    [[ $files != *$'\n'"${row#*: }"/* ]] || tr ' ' '\n' <<<"${row%%:*}"
   done | sort -u
 }
 
@@ -68,7 +69,7 @@ covering_targets() {
 # Prints the test targets that have changed, or that cover a changed module.
 changed_targets() {
   local name
-  for name in $(changed_files Sources 'Tests/[0-9]*' Tests/Support | cut -d / -f 3 | sort -u); do
+  for name in $(changed_files | grep -E '^(Sources/|Tests/([0-9]|Support/))' | cut -d / -f 3 | sort -u); do
     if [[ $name == *Tests ]]; then echo "$name"; else covering_targets "$name"; fi
   done | sort -u
 }
