@@ -354,7 +354,7 @@ public struct VersionRule: Sendable {
   public static let omittedApprovalsAreKept = VersionRule(since: .v11)
   /// A new secret that the cluster itself already refers to is closed to jobs.
   public static let ownSecretsAreReserved = VersionRule(since: .v11)
-  /// A new run owns its host, its limits and its outcome. See `FlowOptions.isWholeRun`.
+  /// A new run owns its host, its limits and its outcome. See `FlowRules`.
   public static let wholeRuns = VersionRule(since: .v11)
   /// A requeue plans and fixes its flow at once, and respects its schedule's overlap policy.
   public static let plannedRequeues = VersionRule(since: .v11)

@@ -101,10 +101,8 @@ extension StateMachine {
     while budget > 0, entry.room > 1_024, let id = jobCancellations.first?.left.first {
       jobCancellations[0].left.removeFirst()
       if let slot = executions.slot(of: id), awaitsSweep(slot) {
-        if jobs[job: executions[slot].job].deletion.isWithModule,
-          flows[id]?.source.isWholeRun == true
-        {
-          finish(slot, .cancelled, reason: FlowReason.moduleDeleted, &output)
+        if jobs[job: executions[slot].job].deletion.isWithModule {
+          cancelByRules(deletedWithModule: slot, &output)
         } else {
           cancel(slot, .jobDeleted, &output)
         }

@@ -52,7 +52,7 @@ extension StateMachine {
     else { return nil }
     var item = NewExecution(job: step.job)
     (item.version, item.options.flow) = (step.version, flow.source.options)
-    if flow.source.isWholeRun { addParameters(ofFlow: id, to: &item) }
+    if flow.source.options.inheritsParameters { addParameters(ofFlow: id, to: &item) }
     _ = addOutputs(toParametersOf: &item)
     let all = flow.members + flow.source.options.plan
     return (item.payload, Set(all.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key)))
@@ -62,7 +62,8 @@ extension StateMachine {
   /// `Services` has not seen the items that come from a result or an event.
   func itemSchema(of slot: Int32) -> Bytes {
     var part = executions[slot]
-    while let options = part.options.flow, options.isWholeRun, let index = options.memberIndex,
+    while let options = part.options.flow, options.inheritsParameters,
+      let index = options.memberIndex,
       let member = flows[options.parent]?.members.dropFirst(index).first, member.kind != .children
     {
       if member.kind == .items, !options.isCommandStep {
@@ -84,7 +85,8 @@ extension StateMachine {
     var overrides: [JSON.Member]?
     while let options = part.options.flow, let index = options.memberIndex,
       let member = flows[options.parent]?.members.dropFirst(index).first,
-      member.kind != .children, member.input.isEmpty || options.isCommandStep || options.isWholeRun,
+      member.kind != .children,
+      member.input.isEmpty || options.isCommandStep || options.inheritsParameters,
       let parent = parentExecution(of: options.parent)
     {
       if !member.input.isEmpty, !options.isCommandStep {

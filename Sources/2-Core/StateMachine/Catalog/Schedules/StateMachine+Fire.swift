@@ -244,7 +244,7 @@ extension StateMachine {
     // The cleanup steps of an earlier run would undo the work of a run that started at once, and a
     // requeue is never ended.
     case .terminateOther
-    where !hasRequeue(index) && !schedules[index].live.contains(where: { owesCleanup($0) }):
+    where !hasRequeue(index) && !schedules[index].live.contains(where: { owesCleanupByRules($0) }):
       endLive(index, .terminatedByOverlap, &output)
       return start(index, waiting, &output)
     case .cancelOther, .terminateOther:

@@ -23,7 +23,7 @@ extension StateMachine {
           == nil
     }
     return flows.all.values.filter {
-      $0.source.isWholeRun && $0.source.pins.contains(where: isUser)
+      $0.source.options.protectsCleanup && $0.source.pins.contains(where: isUser)
     }.map(\.source.top).min()
   }
 

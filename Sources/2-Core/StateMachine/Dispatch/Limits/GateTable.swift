@@ -125,7 +125,7 @@ extension StateMachine {
       found.append(keyGate(GateID(.rateKey, of: job, key: key), owner: live.job, name: key))
     }
     if let key = limits.concurrencyKey {
-      let isHeldByRun = live.options.isWholeRun && live.options.flow?.isCommandStep == true
+      let isHeldByRun = live.options.flow.map { $0.isCommandStep && $0.runHoldsLimits } == true
       let kind: GateID.Kind = isHeldByRun ? .runKey : .concurrencyKey
       found.append(keyGate(GateID(kind, of: job, key: key), owner: live.job, name: key))
     }

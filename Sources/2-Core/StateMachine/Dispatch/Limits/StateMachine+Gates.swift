@@ -74,7 +74,7 @@ extension StateMachine {
       executions[slot].options.limits = limits
     }
     countRunning(executions[slot], 1)
-    if executions[slot].options.isWholeRun { exemptFromWindows(after: slot, &output) }
+    if executions[slot].options.hasRunShare { exemptFromWindows(after: slot, &output) }
   }
 
   mutating func countRunning(_ live: LiveExecution, _ change: Int) {

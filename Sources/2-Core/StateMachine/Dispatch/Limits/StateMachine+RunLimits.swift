@@ -12,7 +12,7 @@ extension StateMachine {
   /// Returns the limits that a flow takes when it begins.
   func limits(ofRun slot: Int32) -> HeldLimits {
     let live = executions[slot]
-    guard let source = flows[live.id]?.source, source.isWholeRun,
+    guard let source = flows[live.id]?.source, source.options.runHoldsLimits,
       source.kind == .steps || source.kind == .hosts
     else { return HeldLimits() }
     var limits = HeldLimits(pools: poolClaims(of: slot))
@@ -91,8 +91,8 @@ extension StateMachine {
   mutating func resolveDeadlock(of id: RecordID, _ output: inout ApplyOutput) {
     guard var held = flows[id]?.progress.held else { return }
     if held.pools.isEmpty {
-      guard flows[id]?.progress.stage == .queued, flows[id]?.source.isWholeRun == true,
-        isAddedBelowLimit(id, countsKeys: true), let slot = executions.slot(of: id)
+      guard flows[id]?.progress.stage == .queued, isAddedBelowLimit(id, countsKeys: true),
+        let slot = executions.slot(of: id)
       else { return }
       if waitReason(ofFlow: slot) ?? .jobLimit == .jobLimit,
         !closedGates(ofRun: slot, limits(ofRun: slot)).contains(where: { $0.id.kind == .pool }),
@@ -163,7 +163,7 @@ extension StateMachine {
       let claim = wanted.pools.first { gate.id.kind == .pool && $0.pool == gate.name }
       found.append(Wait(gate: gate.id, limit: gate.limit, claim: claim, lender: lender))
     }
-    if isQueued, waitReason(ofFlow: slot) == .jobLimit {
+    if isQueued, waitReasonByRules(ofFlow: slot) == .jobLimit {
       let limit = jobs[version: jobs[job: job].current].definition.concurrency
       found.append(Wait(gate: jobGate(job).id, limit: Int(limit)))
     }

@@ -52,7 +52,7 @@ extension StateMachine {
       if hasBegun { begun.append(id) }
     }
     return Set(begun.map(enclosingRun)).sorted().filter { id in
-      guard let flow = flows[id], flow.source.isWholeRun, flow.source.kind == .steps else {
+      guard let flow = flows[id], flow.source.options.runHasSite, flow.source.kind == .steps else {
         return false
       }
       return flow.members.contains { step in

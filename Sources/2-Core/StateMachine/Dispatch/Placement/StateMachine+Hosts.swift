@@ -109,7 +109,9 @@ extension StateMachine {
     hosts.unlist(name, &output)
     flows.departed.remove(host: name, &output)
     forgetLeftOut(host: name, &output)
-    let watching = flows.all.filter { $1.source.isWholeRun && $1.progress.hostCheck != .epoch }
+    let watching = flows.all.filter {
+      $1.source.options.runHasSite && $1.progress.hostCheck != .epoch
+    }
     for id in watching.keys.sorted() { checkSiteSoon(of: id, &output) }
     return answer(output) {
       ForgetHostResponse(warnings: Rendering.warnings(aboutForgetting: name, in: self)).encoded()

@@ -71,7 +71,7 @@ extension StateMachine {
       output.omittedGrants += 1
     }
     if let parent = before.options.flow?.parent {
-      noteHost(of: slot, session: index, &output)
+      noteHostByRules(of: slot, session: index, &output)
       noteChange(below: parent, &output)
     }
     output.leaderEffects.append(.changed(execution: before.id))
@@ -117,7 +117,7 @@ extension StateMachine {
       if !own.isEmpty || !inherited.isEmpty { grant.parameterSchemas = [own] + inherited }
     }
     if !flows.isEmpty {
-      grant.results = resultPage(for: slot).map(Boxed.init)
+      grant.results = resultPageByRules(for: slot).map(Boxed.init)
       grant.workspace = sharedWorkspace(of: slot).map(Boxed.init)
       addOutputs(for: slot, to: &grant)
     }

@@ -136,9 +136,9 @@ extension StateMachine {
       hold(asked, by: slot, &output)
     }
     if report.result != nil, let slot = self.lease(lease.execution, lease.token, session),
-      let part = executions[slot].options.flow, flows[part.parent]?.source.isWholeRun == true
+      let part = executions[slot].options.flow
     {
-      takeLists(from: message.result, ofStep: part.step, .failed, in: part.parent, &output)
+      takeListsByRules(fromFailedAttempt: message.result, of: part, &output)
     }
     guard
       let result = fail(report, session: session, &output)

@@ -111,7 +111,8 @@ extension StateMachine {
     if failure != nil, let flow = flows[execution.id] {
       if flow.hasFailedCleanup {
         failure?.reason = FlowReason.cleanupFailed
-      } else if flow.source.isWholeRun, failure?.reason == ExecutionState.expired.name {
+      } else if flow.source.options.reportsOwnState, failure?.reason == ExecutionState.expired.name
+      {
         // A part that expired has failed its run, which did start.
         failure?.reason = ended.state.name
       }

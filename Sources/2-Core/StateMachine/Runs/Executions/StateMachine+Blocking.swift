@@ -39,7 +39,8 @@ extension StateMachine {
     executions[slot].isReady = false
     removeWaiting(before)
     change(&executions[slot])
-    if before.options.isWholeRun { jobs.invalidateReady(before, at: slot) }
+    // A change of its share or its site moves a part to another group.
+    if before.options.hasRunShare { jobs.invalidateReady(before, at: slot) }
     addWaiting(slot)
     putLive(slot, &output)
     if !flows.isEmpty { flows.wake(before.id, at: time, &output) }

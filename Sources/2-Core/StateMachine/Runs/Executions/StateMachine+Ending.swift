@@ -9,7 +9,7 @@ extension StateMachine {
     last: consuming AttemptRecord? = nil,
     result: Bytes = [], contentType: String = "", _ output: inout ApplyOutput
   ) {
-    if !flows.isEmpty, interceptEnd(slot, state, reason, last: last, &output) { return }
+    if !flows.isEmpty, interceptEndByRules(slot, state, reason, last: last, &output) { return }
     entry.lastState = state
     let before = executions[slot]
     let job = jobs[job: before.job].id
@@ -27,7 +27,7 @@ extension StateMachine {
       if before.root != before.id { roots[before.root]?.live -= 1 }
       touch(root: before.root)
     }
-    let keepsClaims = !flows.isEmpty && keepEndedParent(before, state, &output)
+    let keepsClaims = !flows.isEmpty && keepEndedParentByRules(before, state, &output)
     if before.dedup != .zero, !keepsClaims { release(key: before.dedup, of: before.id, &output) }
 
     var ended = FinishedExecution()
@@ -50,7 +50,7 @@ extension StateMachine {
     } else if !result.isEmpty {
       ended.result = result
     }
-    if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
+    if !flows.isEmpty { leaveFlowsByRules(before, &ended, result: result, &output) }
     if state == .failed || state == .timeout, !before.options.isChild, !isOneOff(job: before.job) {
       ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }

@@ -100,7 +100,6 @@ struct Flow: Sendable {
       return kind == .hosts || kind == .items ? .continue : .failParent
     }
 
-    var isWholeRun: Bool { options.isWholeRun }
     /// The payload, unless an enclosing flow stores it.
     var ownPayload: Bytes { options.payloadOwner == .none ? payload : [] }
     var hasSteps: Bool { kind == .steps || runsStepsByHost }

@@ -47,10 +47,15 @@ struct FlowEnd: Sendable, Hashable {
     (failures, site) = (all.count, flow.progress.site)
     failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
-    lacksOneHost =
-      kind == .hosts && flow.source.isWholeRun && flow.members.count { !$0.isDone } == 1
     let size = flow.members.size
     bytes = size.bytes + 48 * size.members + flow.progress.partBytes
+  }
+}
+
+extension Flow {
+  /// Returns the part that caused the parent to end with this reason, if a part did.
+  func failedPart(endingWith reason: String) -> FailedPart? {
+    progress.obstacle ?? (FlowReason.isCausedByPart(reason) ? members.firstFailedPart : nil)
   }
 }
 

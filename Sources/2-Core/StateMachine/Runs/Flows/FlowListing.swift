@@ -143,6 +143,6 @@ extension StateMachine {
   /// because an approver needs to see them.
   private func shownMembers(of flow: Flow, _ id: RecordID) -> [FlowMember] {
     guard !flow.progress.hasMembers, let slot = executions.slot(of: id) else { return flow.members }
-    return plannedMembers(of: slot, flow.source)
+    return plannedMembersByRules(of: slot, flow.source)
   }
 }

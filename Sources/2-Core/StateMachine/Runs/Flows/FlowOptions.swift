@@ -32,7 +32,7 @@ struct FlowOptions: Sendable, Hashable {
   /// an item.
   var itemNumber = 0
 
-  // These fields are set from machine version 11 on, and are stored only if `isWholeRun` is true.
+  // These fields are set from machine version 11 on, and are stored only if `run` is set.
 
   /// The top-level execution, in that execution itself and in its parts at any depth.
   var run = RecordID.none
@@ -45,8 +45,7 @@ struct FlowOptions: Sendable, Hashable {
   var payloadOwner = RecordID.none
   var payloadBytes = 0
 
-  /// False in a run that began before machine version 11, which finishes under its old rules.
-  var isWholeRun: Bool { run != .none }
+  private var hasVersion11Fields: Bool { flowRules != .upToVersion10 }
 
   struct Requested: Sendable, Hashable {
     var policy: Execution.ChildPolicy
@@ -68,7 +67,7 @@ struct FlowOptions: Sendable, Hashable {
 
   private var isExtended: Bool {
     requested != nil || !forHost.isEmpty || staysOnHost || isCommandStep || fanOut != nil
-      || !item.isEmpty || isWholeRun
+      || !item.isEmpty || hasVersion11Fields
   }
 
   // The remaining fields are moved into the flow table when the execution is created.
@@ -120,7 +119,8 @@ struct FlowOptions: Sendable, Hashable {
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    let mask: UInt8 = (memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (isWholeRun ? 4 : 0)
+    let mask: UInt8 =
+      (memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (hasVersion11Fields ? 4 : 0)
     record.byte(share.outlastsDrain ? mask | 64 : mask)
     if let memberIndex { record.number(memberIndex) }
     record.number(depth)
@@ -142,7 +142,7 @@ struct FlowOptions: Sendable, Hashable {
     if let fanOut { record.number(fanOut) }
     record.blob(item)
     record.number(itemNumber)
-    guard isWholeRun else { return }
+    guard hasVersion11Fields else { return }
     record.id(run)
     record.text(boundHost)
     record.id(siteOwner)
@@ -167,8 +167,6 @@ extension ExecutionOptions {
   /// Whether the execution is a part of a run of the same job: a host, an item, or a step with its own
   /// command. Its parent represents it in approvals, notifications and statistics.
   var isOwnPart: Bool { !isEmpty && flow?.isOwnPart == true }
-
-  var isWholeRun: Bool { !isEmpty && flow?.isWholeRun == true }
 }
 
 extension EnqueueRequest {

@@ -142,7 +142,7 @@ extension Rendering {
       return Waiting(reason: .noWorker, detail: detail)
     }
     if !machine.hasBegunFlow(live.id), flow.source.kind != .children,
-      let reason = machine.waitReason(ofFlow: slot)
+      let reason = machine.waitReasonByRules(ofFlow: slot)
     {
       guard reason == .jobLimit else { return nil }
       let job = machine.jobs[job: live.job].name

@@ -21,12 +21,12 @@ struct ResultPage: Sendable, Hashable {
 
   /// - Parameter first: the position of the first result, or nil for a lease. A lease also carries
   ///   the payload, so it never includes an oversized result.
-  fileprivate init(store: RecordID, first: Int?) {
+  init(store: RecordID, first: Int?) {
     (self.store, self.first, isLease) = (store, first ?? 0, first == nil)
   }
 
   /// The step, host and item that a result belongs to. The parts of a host or an item inherit them.
-  fileprivate struct Place {
+  struct Place {
     var step = ""
     var host = ""
     var itemNumber = 0
@@ -52,7 +52,7 @@ struct ResultPage: Sendable, Hashable {
     }
   }
 
-  fileprivate mutating func add(_ member: FlowMember, in outer: Place = Place(), number: Int = 0) {
+  mutating func add(_ member: FlowMember, in outer: Place = Place(), number: Int = 0) {
     guard nextToken.isEmpty, member.status == .ended else { return }
     let place = outer.entering(member, number: number)
     if position >= first {
@@ -80,6 +80,14 @@ struct ResultPage: Sendable, Hashable {
     }
   }
 
+  mutating func add(childrenOf flow: Flow) {
+    for member in flow.members where member.hasCompleted || flow.source.policy != .ignore {
+      add(member)
+    }
+  }
+
+  var isEmpty: Bool { keys.isEmpty && nextToken.isEmpty && outcome == nil }
+
   /// - Parameter values: the stored value for each of `keys`.
   func results(_ values: some Sequence<Bytes?>) -> [ChildResult] {
     zip(items, values).map { item, value in
@@ -98,21 +106,17 @@ extension StateMachine {
   /// Returns the results of the steps that an execution needs, followed by those of its children,
   /// or nil if there are none. Host runs and steps without needs receive the results that their
   /// parent needs.
-  func resultPage(for slot: Int32, from first: Int? = nil) -> ResultPage? {
+  func resultPage(for slot: Int32, from first: Int?) -> ResultPage? {
     let id = executions[slot].id
-    guard executions[slot].options.isChild || flows[id] != nil,
-      let store = flows.results.store(of: top(of: id))
-    else { return nil }
+    guard let store = flows.results.store(of: top(of: id)) else { return nil }
     var page = ResultPage(store: store, first: first)
     var options = executions[slot].options.flow
-    if let cleaned = flow(cleanedUpBy: options), cleaned.source.isWholeRun {
-      page.outcome = cleaned.outcome
-    }
+    page.outcome = flow(cleanedUpBy: options)?.outcome
     while let index = options?.memberIndex, let flow = flows[options?.parent ?? .none],
       flow.source.kind != .children
     {
       for need in flow.members[index].needs { page.add(flow.members[need]) }
-      if flow.source.isWholeRun, flow.members[index].rule.isCleanup {
+      if flow.members[index].rule.isCleanup {
         for earlier in flow.members.ancestors(of: index)
         where flow.members[earlier].hasFailed && !flow.members[index].needs.contains(earlier) {
           page.add(flow.members[earlier])
@@ -120,12 +124,8 @@ extension StateMachine {
       }
       options = flow.members[index].needs.isEmpty ? flow.source.options : nil
     }
-    if let flow = flows[id] {
-      for member in flow.members where member.hasCompleted || flow.source.policy != .ignore {
-        page.add(member)
-      }
-    }
-    return page.keys.isEmpty && page.nextToken.isEmpty && page.outcome == nil ? nil : page
+    if let flow = flows[id] { page.add(childrenOf: flow) }
+    return page.isEmpty ? nil : page
   }
 
   func listChildResults(_ request: ListChildResultsRequest, _ principal: String?) throws(Failure)
@@ -146,7 +146,7 @@ extension StateMachine {
         "page_token", .pageTokenInvalid,
         "invalid page token: use the token from the lease or from the previous page")
     }
-    guard let page = resultPage(for: slot, from: first) else { return .answer([]) }
+    guard let page = resultPageByRules(for: slot, from: first) else { return .answer([]) }
     return .read(
       page.keys.map { .get($0) },
       QueryRun { found in

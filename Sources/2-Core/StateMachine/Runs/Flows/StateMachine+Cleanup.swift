@@ -53,7 +53,7 @@ extension StateMachine {
   /// Returns whether an ordinary step has failed a flow and no ordinary step will continue, or the same
   /// holds for a nested flow whose failure will fail this one.
   private func isCleaningUpAfterFailure(_ id: RecordID) -> Bool {
-    guard let flow = flows[id], flow.source.isWholeRun, owesCleanup(id) else { return false }
+    guard let flow = flows[id], owesCleanup(id) else { return false }
     if let stop = flow.progress.stop { return stop.state != .cancelled }
     guard flow.source.kind != .children, flow.source.policy != .ignore else { return false }
     let work = flow.members.filter { !$0.rule.isCleanup }
@@ -68,7 +68,7 @@ extension StateMachine {
   func owesCleanup(_ id: RecordID) -> Bool {
     guard let flow = flows[id] else { return false }
     return flow.members.contains { member in
-      if member.rule.isCleanup, flow.source.isWholeRun { return !member.isOver }
+      if member.rule.isCleanup { return !member.isOver }
       return member.status == .open
         && (flows[member.execution]?.hasFailedCleanup == true || owesCleanup(member.execution))
     }
@@ -82,16 +82,10 @@ extension StateMachine {
     return above.members[index].rule.isCleanup ? above : flow(cleanedUpBy: above.source.options)
   }
 
-  /// Returns whether an execution is a cleanup step of a whole run, or a part of one. Only its own
-  /// timeout, or a request that names it, ends such an execution early.
-  func isCleanupPart(_ options: FlowOptions?) -> Bool {
-    flow(cleanedUpBy: options)?.source.isWholeRun == true
-  }
-
   /// Returns when a flow reaches the `timeout` of the step that runs it.
   func stepDeadline(of id: RecordID, _ source: Flow.Source) -> Instant? {
     let options = source.options
-    guard source.isWholeRun, source.hasSteps, !options.step.isEmpty,
+    guard source.hasSteps, !options.step.isEmpty,
       let outer = options.itemNumber > 0
         ? flows[options.parent]?.source.options.parent : options.parent,
       let parent = parentExecution(of: outer), let began = flows[id]?.progress.began

@@ -42,7 +42,7 @@ extension StateMachine {
     if let definition, hasSteps, options.target?.mode == .one, definition.target?.mode != .one,
       definition.steps.contains(where: { !$0.on.isEmpty })
         || !isBoot && definition.target?.isSpread == true,
-      flows[options.parent]?.source.isWholeRun ?? version.follows(.wholeRuns)
+      choosesHostFirst(below: options.parent)
     {
       options.target = Target(mode: .count, count: 1)
     }

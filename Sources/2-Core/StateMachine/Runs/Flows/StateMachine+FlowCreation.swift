@@ -17,7 +17,10 @@ extension StateMachine {
     options.plan.removeAll { $0.kind != kind }
     let isParent = kind != .children || !options.plan.isEmpty
     options.run = options.parent != .none || isParent ? runID(of: id, options) : .none
-    if version.follows(.wholeRuns) { shareRun(with: new, &options) }
+    options.share = RunShare()
+    options.payloadOwner = .none
+    options.payloadBytes = 0
+    shareRunByRules(with: new, &options)
     if isParent {
       var source = Flow.Source(kind: kind, job: jobs[job: new.job].id, options: options)
       source.inherit(from: new, at: time)
@@ -31,11 +34,6 @@ extension StateMachine {
     }
     (options.plan, options.store) = ([], .none)
     new.options.flow = options == FlowOptions() ? nil : options
-  }
-
-  /// Returns the value of `FlowOptions.run` for a parent or a part.
-  private func runID(of id: RecordID, _ options: FlowOptions) -> RecordID {
-    flows[options.parent]?.source.options.run ?? (version.follows(.wholeRuns) ? id : .none)
   }
 
   private mutating func openFlow(_ id: RecordID, _ source: Flow.Source, _ output: inout ApplyOutput)
@@ -137,15 +135,17 @@ extension StateMachine {
 
   // MARK: Members
 
-  /// Replaces the flow's plan with actual members.
-  mutating func setMembers(_ members: [FlowMember], of id: RecordID, _ output: inout ApplyOutput) {
-    guard var source = flows[id]?.source else { return }
+  /// Adds the members that were made from the flow's plan. The caller then calls `clearPlan`.
+  mutating func addMembers(_ members: [FlowMember], to id: RecordID, _ output: inout ApplyOutput) {
+    guard let source = flows[id]?.source else { return }
     let growth = members.size - source.options.plan.size
     flows.update(source.top, &output) { $0.size = $0.size + growth }
     flows.update(id, &output) { $0.hasMembers = true }
     for member in members { flows.append(member, to: id, &output) }
-    openSite(of: id, &output)
-    guard !source.options.plan.isEmpty else { return }
+  }
+
+  mutating func clearPlan(of id: RecordID, _ output: inout ApplyOutput) {
+    guard var source = flows[id]?.source, !source.options.plan.isEmpty else { return }
     source.options.plan = []
     flows.put(source, of: id, &output)
   }
@@ -154,7 +154,8 @@ extension StateMachine {
     guard flows[id]?.progress.hasMembers == false, let plan = flows[id]?.source.options.plan else {
       return
     }
-    setMembers(plan.map(\.repeated), of: id, &output)
+    addMembers(plan.map(\.repeated), to: id, &output)
+    clearPlan(of: id, &output)
   }
 
   /// Creates the children of a new parent immediately, so that the response can name them. Any
@@ -169,7 +170,7 @@ extension StateMachine {
     }
     var responses: [EnqueueResponse] = []
     for index in 0..<(flows[id]?.members.count ?? 0) where entry.room > 2 * StateMachine.margin {
-      _ = createMember(index, of: id, needsRoom: false, &output)
+      _ = createMemberByRules(index, of: id, needsRoom: false, &output)
       let child = flows[id]?.members[index].execution ?? .none
       var response = createdResponse(child)
       response.children = createChildren(of: child, &output)

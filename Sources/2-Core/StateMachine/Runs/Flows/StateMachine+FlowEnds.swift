@@ -4,62 +4,76 @@ import Units
 /// Records the end of executions in their flows. `advanceFlows` acts on these changes later, so
 /// `finish` never ends a second execution.
 extension StateMachine {
-  /// Records an execution's end in its own flow and in its parent's flow. Called by `finish`.
+  /// Records an execution's end in its own flow and in its parent's flow.
   mutating func leaveFlows(
     _ live: LiveExecution, _ ended: inout FinishedExecution, result: Bytes,
     _ output: inout ApplyOutput
   ) {
-    let (state, reason) = (ended.state, ended.reason)
+    let state = ended.state
     let error = state == .completed ? "" : Rendering.error(of: ended.last)
-    if var end = flows[live.id].map({ FlowEnd($0) }) {
-      if version.follows(.failedPartIsNamed) {
-        end.failedPart =
-          flows[live.id]?.progress.obstacle
-          ?? (FlowReason.isCausedByPart(reason) ? flows[live.id]?.members.firstFailedPart : nil)
-      }
-      ended.flow = Boxed(end)
-      if ended.last.number == 0 {
-        // An attempt without a number is not stored, but the job's statistics and notifications
-        // read these fields.
-        (ended.last.started, ended.last.ended) = (end.began == .epoch ? time : end.began, time)
-        ended.last.error = ([reason] + end.failed + end.away).joined(separator: " ")
-      }
-      flows.update(live.id, &output) { [time] in
-        ($0.parentState, $0.wake) = (state, min($0.wake, time))
-        if $0.stage == .queued { ($0.stage, $0.line) = (.waiting, FlowLine()) }
-      }
+    if let flow = flows[live.id] {
+      var end = FlowEnd(flow)
+      end.failedPart = flow.failedPart(endingWith: ended.reason)
+      end.lacksOneHost = end.kind == .hosts && flow.members.count { !$0.isDone } == 1
+      endParent(live.id, &ended, with: end, &output)
     }
     guard let options = live.options.flow, let index = options.memberIndex,
       let source = flows[options.parent]?.source
     else { return }
-    let copy = ChildResult(
-      error: state == .completed ? "" : ended.last.error, result: result,
-      contentType: ended.resultType,
-      exitCode: source.isWholeRun && state != .completed ? ended.last.exitCode : 0
-    ).encoded()
-    // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
-    let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
-    let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
-    let isParent = ended.flow != nil
-    let keepsError = version.follows(.failedPartIsNamed)
-    let isRejected =
-      live.options.approval.map { $0.decision != .approved } == true
-      && !mutations.contains(.passesRejections)
+    let exitCode = state == .completed ? 0 : ended.last.exitCode
+    let copy = copyResult(
+      result, exitCode: exitCode, of: ended, in: options.parent, source, &output)
+    let isRejected = lacksApproval(live)
     flows.update(member: index, of: options.parent, &output) {
-      ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
-      ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
-      if keepsError { ($0.isRejected, $0.error) = (isRejected, error.prefix(bytes: 200)) }
-      if source.isWholeRun {
-        ($0.hasStarted, $0.hasFailedCleanup) = (live.attempt > 0, $0.rule.isCleanup && $0.isFailure)
-      }
-    }
-    if version.follows(.fanOuts), source.kind == .steps, state == .completed || source.isWholeRun {
-      takeLists(from: result, ofStep: options.step, state, in: options.parent, &output)
+      $0.end(as: ended, result: copy)
+      $0.isRejected = isRejected
+      $0.error = error.prefix(bytes: 200)
+      $0.hasStarted = live.attempt > 0
+      $0.hasFailedCleanup = $0.rule.isCleanup && $0.isFailure
     }
     if source.kind == .steps {
+      takeLists(from: result, ofStep: options.step, state, in: options.parent, &output)
       takeMatches(from: result, ofStep: index, in: options.parent, &output)
     }
     flows.wake(options.parent, at: time, &output)
+  }
+
+  /// Puts the summary of a flow into the record of its parent, and tells the flow to close.
+  mutating func endParent(
+    _ id: RecordID, _ ended: inout FinishedExecution, with end: FlowEnd, _ output: inout ApplyOutput
+  ) {
+    ended.flow = Boxed(end)
+    if ended.last.number == 0 {
+      // An attempt without a number is not stored, but the job's statistics and notifications
+      // read these fields.
+      (ended.last.started, ended.last.ended) = (end.began == .epoch ? time : end.began, time)
+      ended.last.error = ([ended.reason] + end.failed + end.away).joined(separator: " ")
+    }
+    flows.update(id, &output) { [time, state = ended.state] in
+      ($0.parentState, $0.wake) = (state, min($0.wake, time))
+      if $0.stage == .queued { ($0.stage, $0.line) = (.waiting, FlowLine()) }
+    }
+  }
+
+  /// Stores a member's result for the later members of the flow `id`.
+  /// - Returns: the number of the copy in the result store, or 0 if there is no copy, and its size.
+  mutating func copyResult(
+    _ result: Bytes, exitCode: Int32, of ended: FinishedExecution, in id: RecordID,
+    _ source: Flow.Source, _ output: inout ApplyOutput
+  ) -> (number: UInt64, bytes: Int) {
+    let copy = ChildResult(
+      error: ended.state == .completed ? "" : ended.last.error, result: result,
+      contentType: ended.resultType, exitCode: exitCode
+    ).encoded()
+    // A top-level fleet run needs no copies of its results, because nothing runs after its hosts.
+    let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != id)
+    return (isRead ? flows.results.add(copy, for: source.top, &output) : 0, copy.count)
+  }
+
+  /// Returns whether an execution ends without the approval that it needed.
+  func lacksApproval(_ live: LiveExecution) -> Bool {
+    live.options.approval.map { $0.decision != .approved } == true
+      && !mutations.contains(.passesRejections)
   }
 
   /// Keeps the record of a parent that ends while parts of its flow still run or have yet to clean up.
@@ -67,9 +81,19 @@ extension StateMachine {
   mutating func keepEndedParent(
     _ live: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) -> Bool {
-    guard version.follows(.endedRunsCleanUp), let flow = flows[live.id],
+    guard let flow = flows[live.id] else { return false }
+    let hasCleanup = !remainingCleanup(of: flow, after: state).isEmpty
+    return keep(endedParent: live, of: flow, hasCleanup: hasCleanup, &output)
+  }
+
+  /// Does the work of `keepEndedParent` that is the same under all rules.
+  /// - Parameter hasCleanup: whether the flow may still run cleanup steps.
+  mutating func keep(
+    endedParent live: LiveExecution, of flow: Flow, hasCleanup: Bool, _ output: inout ApplyOutput
+  ) -> Bool {
+    guard
       flow.members.contains(where: { $0.status == .open })
-        || !remainingCleanup(of: flow, after: state).isEmpty && !flow.members.allSatisfy(\.isOver)
+        || hasCleanup && !flow.members.allSatisfy(\.isOver)
     else { return false }
     var (source, parent) = (flow.source, live)
     let pin = VersionPin(job: source.job, version: jobs[version: live.version].number)
@@ -139,12 +163,36 @@ extension StateMachine {
   /// flow.
   mutating func closeFlow(_ id: RecordID, _ output: inout ApplyOutput) {
     guard let flow = flows[id] else { return }
-    var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
-    for index in members.indices where !members[index].isOver { members[index].status = .skipped }
+    var members = flow.closedMembers
     closeWorkspace(of: id, in: &members)
-    let endedParent = parentExecution(of: id)
     let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
     hold(HeldLimits(), for: id, &output)
+    removeFlow(flow, id, &output)
+    let hasSucceeded =
+      flow.progress.parentState == .completed && !members.contains(where: \.isFailure)
+    // A requeue from a step needs the results of the steps before it.
+    let keepsResults = flow.source.hasSteps && members.hasResults
+    if !flow.progress.isDeleted {
+      let archive = FlowArchive.encode(members, hasSucceeded: hasSucceeded)
+      output.put(Keys.key(.flowArchive, id), archive)
+    }
+    let options = flow.source.options
+    if let index = options.memberIndex {
+      flows.update(member: index, of: options.parent, &output) {
+        ($0.status, $0.inner) = (.ended, members)
+        if $0.state != .completed, lacksApproval { $0.isRejected = true }
+        $0.hasStarted = $0.hasStarted || members.contains(where: \.hasStarted)
+        $0.hasFailedCleanup = flow.hasFailedCleanup || $0.rule.isCleanup && $0.isFailure
+      }
+      flows.wake(options.parent, at: time, &output)
+    } else if flow.progress.isDeleted || hasSucceeded && !keepsResults {
+      flows.results.release(by: id, &output)
+    }
+  }
+
+  /// Removes a closing flow from memory, and releases its job versions and what its parent has kept.
+  mutating func removeFlow(_ flow: Flow, _ id: RecordID, _ output: inout ApplyOutput) {
+    let endedParent = parentExecution(of: id)
     flows.remove(id, &output)
     // Followers of the joint log wait for the last part, which may end after the parent.
     if version.follows(.jointLogs) { output.leaderEffects.append(.changed(execution: id)) }
@@ -156,37 +204,13 @@ extension StateMachine {
       finishRun(endedParent, flow.progress.parentState, &output)
     }
     release(flow.source.pins, &output)
-    let hasSucceeded =
-      flow.progress.parentState == .completed && !members.contains(where: \.isFailure)
-    // A requeue from a step needs the results of the steps before it.
-    let keepsResults = flow.source.isWholeRun && flow.source.hasSteps && members.hasResults
-    if !flow.progress.isDeleted {
-      let archive = FlowArchive.encode(
-        members, hasSucceeded: hasSucceeded && flow.source.isWholeRun)
-      output.put(Keys.key(.flowArchive, id), archive)
-    }
-    let options = flow.source.options
-    if let index = options.memberIndex {
-      let isWholeRun = flows[options.parent]?.source.isWholeRun == true
-      flows.update(member: index, of: options.parent, &output) {
-        ($0.status, $0.inner) = (.ended, members)
-        if $0.state != .completed, lacksApproval { $0.isRejected = true }
-        $0.hasStarted = $0.hasStarted || members.contains(where: \.hasStarted)
-        $0.hasFailedCleanup =
-          flow.hasFailedCleanup || isWholeRun && $0.rule.isCleanup && $0.isFailure
-      }
-      flows.wake(options.parent, at: time, &output)
-    } else if flow.progress.isDeleted || hasSucceeded && !keepsResults {
-      flows.results.release(by: id, &output)
-    }
   }
 
   /// Returns whether a nested flow has ended before it reached a step that needs approval. Otherwise a
   /// requester could get past that step by cancelling the flow early.
-  private func hasUnreachedApproval(_ flow: Flow, _ members: [FlowMember]) -> Bool {
+  func hasUnreachedApproval(_ flow: Flow, _ members: [FlowMember]) -> Bool {
     let options = flow.source.options
-    guard version.follows(.approvalsOfParts), flow.progress.parentState != .completed,
-      !options.isCommandStep,
+    guard flow.progress.parentState != .completed, !options.isCommandStep,
       let outer = parentExecution(of: options.parent), let job = jobs.slot(of: flow.source.job)
     else { return false }
     let skipped = members.filter { $0.status == .skipped && !$0.isBypassed }
@@ -253,22 +277,23 @@ extension StateMachine {
   }
 }
 
-/// Encodes the members of a closed flow, including all their descendants.
-enum FlowArchive {
-  /// Whether the archive belongs to a whole run that completed without a failed part.
-  static func hasSucceeded(_ bytes: Bytes) -> Bool { bytes.first == 2 }
-
-  static func encode(_ members: [FlowMember], hasSucceeded: Bool = false) -> Bytes {
-    var record = RecordWriter()
-    record.byte(hasSucceeded ? 2 : 1)
-    record.members(members)
-    return record.bytes
+extension Flow {
+  /// The members as they are archived, with those that never ran marked as skipped.
+  var closedMembers: [FlowMember] {
+    var all = progress.hasMembers ? members : source.options.plan
+    for index in all.indices where !all[index].isOver { all[index].status = .skipped }
+    return all
   }
+}
 
-  static func decode(_ bytes: Bytes) -> [FlowMember]? {
-    var record = RecordReader(bytes)
-    guard (1...2).contains(record.byte()) else { return nil }
-    let members = record.members()
-    return record.isDamaged ? nil : members
+extension FlowMember {
+  /// Records the end of the member's execution. A parent remains open until its own flow closes.
+  mutating func end(as ended: FinishedExecution, result copy: (number: UInt64, bytes: Int)) {
+    status = ended.flow == nil ? .ended : .open
+    state = ended.state
+    reason = ended.reason
+    result = copy.number
+    resultBytes = copy.bytes
+    awaySince = .epoch
   }
 }

@@ -24,37 +24,70 @@ extension StateMachine {
     guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let parent = parentExecution(of: id)
     else { return nil }
-    func fail(_ reason: String) -> Int {
-      flows.update(member: index, of: id, &output) {
-        ($0.status, $0.state, $0.reason) = (.ended, .failed, reason)
-      }
-      return 0
-    }
-    if conditionHolds(of: member, in: id) == nil { return fail(FlowReason.outputMissing) }
-    if !member.rule.forEach.isEmpty, !member.hasList {
-      return fail(member.reason.isEmpty ? FlowReason.notAList : member.reason)
-    }
+    func fail(_ reason: String) -> Int { failMember(index, of: id, reason: reason, &output) }
+    if let reason = missingInput(of: member, in: id) { return fail(reason) }
     guard case (var new, let queue)? = plan(member, index, source, parent) else {
       return fail(FlowReason.jobUnavailable)
     }
-    // The job's earlier executions are being cancelled because it was deleted. This run continues
-    // when they have ended.
-    guard jobs[job: new.job].deletion != .cancelling else {
-      flows.wake(id, at: time + .seconds(1), &output)
-      return nil
-    }
-    var options = new.options.flow ?? FlowOptions()
-    (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
-    (options.plan, options.run) = (member.inner, source.options.run)
-    new.options.flow = options
-    if source.isWholeRun, !addOutputs(toParametersOf: &new) { return fail(FlowReason.outputDenied) }
-    if source.isWholeRun, member.kind != .children, resolveFlow(of: new).kind == .children,
+    guard link(&new, as: member, index, of: id, source, &output) else { return nil }
+    if !addOutputs(toParametersOf: &new) { return fail(FlowReason.outputDenied) }
+    if member.kind != .children, resolveFlow(of: new).kind == .children,
+      let options = new.options.flow,
       options.siteOwner != .none || options.isCommandStep && !options.staysOnHost
     {
       let site = binding(of: index, in: id, following: options.siteOwner)
       new.placement = new.placement?.bound(to: site)
       new.options.flow?.boundHost = site.host
     }
+    return createPart(
+      &new, in: queue, as: member, index, of: parent, source, needsRoom: needsRoom, &output)
+  }
+
+  /// Returns the end reason of a member whose condition lacks an output, or whose list is missing.
+  func missingInput(of member: FlowMember, in id: RecordID) -> String? {
+    if conditionHolds(of: member, in: id) == nil { return FlowReason.outputMissing }
+    guard !member.rule.forEach.isEmpty, !member.hasList else { return nil }
+    return member.reason.isEmpty ? FlowReason.notAList : member.reason
+  }
+
+  /// Ends a member that gets no execution, and returns 0 as the size of its payload.
+  mutating func failMember(
+    _ index: Int, of id: RecordID, reason: String, _ output: inout ApplyOutput
+  ) -> Int {
+    flows.update(member: index, of: id, &output) {
+      $0.status = .ended
+      $0.state = .failed
+      $0.reason = reason
+    }
+    return 0
+  }
+
+  /// Gives a planned execution its position in the flow.
+  /// - Returns: false if the member has to wait.
+  mutating func link(
+    _ new: inout NewExecution, as member: FlowMember, _ index: Int, of id: RecordID,
+    _ source: Flow.Source, _ output: inout ApplyOutput
+  ) -> Bool {
+    // The job's earlier executions are being cancelled because it was deleted. This run continues
+    // when they have ended.
+    guard jobs[job: new.job].deletion != .cancelling else {
+      flows.wake(id, at: time + .seconds(1), &output)
+      return false
+    }
+    var options = new.options.flow ?? FlowOptions()
+    (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
+    (options.plan, options.run) = (member.inner, source.options.run)
+    new.options.flow = options
+    return true
+  }
+
+  /// Creates the execution that has been prepared for a member.
+  /// - Returns: the size of the payload in bytes, or nil if the member has to wait.
+  mutating func createPart(
+    _ new: inout NewExecution, in queue: String, as member: FlowMember, _ index: Int,
+    of parent: LiveExecution, _ source: Flow.Source, needsRoom: Bool, _ output: inout ApplyOutput
+  ) -> Int? {
+    let id = parent.id
     if let key = parent.options.runKey {
       new.options.runKey = flows[id]?.members.runKey(of: index, under: key)
     }
@@ -87,12 +120,12 @@ extension StateMachine {
   func plan(
     _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
   ) -> (NewExecution, String)? {
-    guard member.kind == .children else {
-      let new =
-        parent.isFixed
-        ? planFixed(member, index, source, parent) : planNewest(member, source, parent)
-      return new.map { ($0, "") }
-    }
+    member.kind == .children
+      ? plan(child: member, of: parent) : planPart(member, index, source, parent).map { ($0, "") }
+  }
+
+  /// Returns the execution for a child, with the job version that its run has pinned.
+  func plan(child member: FlowMember, of parent: LiveExecution) -> (NewExecution, String)? {
     let pinned = parent.isFixed ? version(ofPart: member.job, in: parent.id) : nil
     guard case (var new, let queue)? = try? plan(child: member, "", version: pinned) else {
       return nil
@@ -104,9 +137,10 @@ extension StateMachine {
     return hasChildren && resolveFlow(of: new).kind != .children ? nil : (new, queue)
   }
 
-  private func planFixed(
-    _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
-  ) -> NewExecution? {
+  /// Returns an execution with everything that a host, an item or a step inherits from a fixed run.
+  func inheritedPart(of parent: LiveExecution, _ source: Flow.Source, as member: FlowMember) -> (
+    NewExecution, FlowOptions
+  ) {
     let above = source.options
     var options = FlowOptions()
     (options.forHost, options.item) = (above.targetHost, above.item)
@@ -121,6 +155,14 @@ extension StateMachine {
     addDefaults(to: &new)
     (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
     new.options.attempts = parent.options.attempts
+    return (new, options)
+  }
+
+  private func planPart(
+    _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
+  ) -> NewExecution? {
+    let above = source.options
+    var (new, options) = inheritedPart(of: parent, source, as: member)
     var (requested, fixed) = (parent.placement?.requested, parent.placement?.fixed ?? Placement())
     switch member.kind {
     case .children: return nil
@@ -133,7 +175,6 @@ extension StateMachine {
       options.siteOwner = above.siteOwner
       if !above.isCommandStep { (new.payload, new.contentType) = (member.input, "") }
     case .steps:
-      // A flow that an earlier release began may have steps that this version no longer defines.
       let step = jobs[version: parent.version].definition.steps.placed(member.name)
       (options.step, options.isCommandStep) = (member.name, member.rule.isCommand)
       if !member.rule.forEach.isEmpty { options.fanOut = Int(step.parallel) }
@@ -144,7 +185,7 @@ extension StateMachine {
         new.payload = own.payload(ofStep: member.input, inRun: source.payload)
       }
       if !member.rule.isCommand {
-        let isCleanup = source.isWholeRun && member.rule.isCleanup
+        let isCleanup = member.rule.isCleanup
         guard let version = version(ofPart: member.job, in: parent.id, isCleanup: isCleanup) else {
           return nil
         }
@@ -168,40 +209,15 @@ extension StateMachine {
         // The timeout of a step that runs a flow limits that flow as a whole. See `stepDeadline`.
         let isFlow =
           step.runsJob && new.version.map { jobs[version: $0].definition.steps.isEmpty } == false
-        if let timeout = step.timeout, !(isFlow && source.isWholeRun) {
-          attempts.timeouts.orEmpty.attempt = timeout
-        }
+        if let timeout = step.timeout, !isFlow { attempts.timeouts.orEmpty.attempt = timeout }
         if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
         new.options.attempts = attempts
       }
     }
-    if source.isWholeRun, !options.isCommandStep, !member.input.isEmpty {
+    if !options.isCommandStep, !member.input.isEmpty {
       addParameters(ofFlow: parent.id, to: &new)
     }
     (new.placement, new.options.flow) = (PlacementRule(requested, fixedTo: fixed), options)
-    return new
-  }
-
-  /// Before machine version 10, steps and hosts look up their job when their turn comes.
-  private func planNewest(_ member: FlowMember, _ source: Flow.Source, _ parent: LiveExecution)
-    -> NewExecution?
-  {
-    guard let job = try? job(member.job, "job") else { return nil }
-    var (new, options) = (NewExecution(job: job), FlowOptions())
-    (new.payload, new.contentType) =
-      member.input.isEmpty ? (source.payload, source.contentType) : (member.input, "")
-    (new.labels, new.placement) = (source.labels, parent.placement)
-    if member.kind == .steps {
-      options.step = member.name
-    } else {
-      guard flowDefinition(of: new.job)?.steps.isEmpty != false,
-        let rule = PlacementRule.on(host: member.name, within: parent.placement)
-      else { return nil }
-      (options.host, new.placement) = (member.name, rule)
-      (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
-      new.options.attempts = parent.options.attempts
-    }
-    new.options.flow = options
     return new
   }
 }

@@ -31,15 +31,13 @@ extension StateMachine {
 
   /// Puts a flow into its line. A flow that must wait for its key or its host steps aside, so that it
   /// holds back no other flow.
-  private mutating func queueFlow(_ slot: Int32, _ output: inout ApplyOutput) {
+  mutating func queueFlow(_ slot: Int32, _ output: inout ApplyOutput) {
     let live = executions[slot]
     if isHostAway(of: live.id) {
       return flows.update(live.id, &output) { ($0.stage, $0.line) = (.waiting, FlowLine()) }
     }
-    var line =
-      version.follows(.flowsWaitByPriority)
-      ? FlowLine(priority: live.priority, queue: queues[live.queue].name) : FlowLine()
-    if let options = live.options.flow, options.isWholeRun {
+    var line = FlowLine(priority: live.priority, queue: queues[live.queue].name)
+    if let options = live.options.flow {
       var record = RecordWriter()
       record.numbers([options.share.lender.rawValue, jobs[version: live.version].number])
       record.claims(live.options.limits?.pools ?? [])
@@ -74,15 +72,16 @@ extension StateMachine {
   /// on running executions do not apply to it. For a job with steps, the concurrency limit counts
   /// flows instead.
   func waitReason(ofFlow slot: Int32) -> Admission.WaitReason? {
-    let job = executions[slot].job
-    switch Admission.waitReason(of: slot, in: self) {
-    case let reason? where reason.stopsFlows: return reason
-    case _ where executions[slot].options.isWholeRun && executions[slot].options.flow?.host != "":
-      return nil
-    default:
-      let limit = Int(jobs[version: jobs[job: job].current].definition.concurrency)
-      return limit > 0 && flows.running[jobs[job: job].id] ?? 0 >= limit ? .jobLimit : nil
-    }
+    if let reason = Admission.waitReason(of: slot, in: self), reason.stopsFlows { return reason }
+    // The steps of a host are a part of a run that has already been counted.
+    if executions[slot].options.flow?.host.isEmpty == false { return nil }
+    return isAtFlowLimit(executions[slot].job) ? .jobLimit : nil
+  }
+
+  /// Returns whether a job has as many begun flows of steps as its concurrency limit allows.
+  func isAtFlowLimit(_ job: Int32) -> Bool {
+    let limit = Int(jobs[version: jobs[job: job].current].definition.concurrency)
+    return limit > 0 && flows.running[jobs[job: job].id] ?? 0 >= limit
   }
 
   /// Begins queued flows by priority and then by age, checking only the first flow of each line. A
@@ -99,7 +98,7 @@ extension StateMachine {
     for group in version.follows(.wholeRuns) ? [waiting] : waiting.map({ [$0] }) {
       while left > 0, let (slot, stepsAside) = nextQueuedFlow(of: group) {
         let id = executions[slot].id
-        if stepsAside { queueFlow(slot, &output) } else { beginFlow(id, &output) }
+        if stepsAside { queueFlowByRules(slot, &output) } else { beginFlow(id, &output) }
         left -= 1
         if left == 0 { flows.wake(id, at: time, &output) }
       }
@@ -165,7 +164,7 @@ extension StateMachine {
 
   private func mayBegin(_ id: RecordID) -> Bool {
     guard let slot = executions.slot(of: id) else { return false }
-    return executions[slot].blocks == .children && waitReason(ofFlow: slot) == nil
+    return executions[slot].blocks == .children && waitReasonByRules(ofFlow: slot) == nil
   }
 
   mutating func beginFlow(_ id: RecordID, _ output: inout ApplyOutput) {

@@ -1,7 +1,8 @@
 import Messages
 import Units
 
-/// Advances flows at the end of each entry, within a budget. A flow with work left stays due.
+/// Advances flows at the end of each entry, within a budget. A flow with work left stays due. This
+/// folder has today's rules. `FlowRules` says which runs follow them.
 extension StateMachine {
   /// The approximate maximum number of executions that one entry creates or cancels for flows.
   static let flowWorkPerEntry = 500
@@ -18,8 +19,7 @@ extension StateMachine {
       admitCleanupOfDeletedJobs(&output)
       while let id = flows.firstDue(at: time), mayWork(budget) {
         flows.update(id, &output) { $0.wake = .distantFuture }
-        advance(flow: id, &budget, &output)
-        resolveDeadlock(of: id, &output)
+        advanceByRules(flow: id, &budget, &output)
         if !mayWork(budget) { flows.wake(id, at: time, &output) }
         budget -= 1 + (flows[id]?.members.count ?? 0) / 100
       }
@@ -32,8 +32,7 @@ extension StateMachine {
 
   func mayWork(_ budget: Int) -> Bool { budget > 0 && entry.room > StateMachine.flowMargin }
 
-  private mutating func advance(flow id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput)
-  {
+  mutating func advance(flow id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput) {
     guard let before = flows[id]?.source else { return }
     watchSite(of: id, &budget, &output)
     guard let slot = executions.slot(of: id) else {
@@ -41,15 +40,10 @@ extension StateMachine {
       budget -= (flows[id]?.members.count ?? 0) / 10
       return closeFlow(id, &output)
     }
-    // A flow that an earlier release began is fixed when it is first advanced after the upgrade.
-    if hasBegunFlow(id) { fixRun(slot, &output) } else { beginIfAllowed(slot, before, &output) }
+    if !hasBegunFlow(id) { beginIfAllowed(slot, before, &output) }
     guard let source = flows[id]?.source else { return }
     let isRunning = flows[id]?.progress.stage == .running
-    // An approval covers the hosts that matched at that moment, even if the run begins later.
-    let choosesHosts =
-      source.kind == .hosts && executions[slot].isFixed
-      && executions[slot].options.approval?.decision == .approved
-    if flows[id]?.progress.hasMembers == false, isRunning || choosesHosts,
+    if flows[id]?.progress.hasMembers == false, isRunning || choosesHostsEarly(slot, source),
       let reason = planMembers(slot, source, &budget, &output)
     {
       return finish(slot, .failed, reason: reason, &output)
@@ -107,11 +101,17 @@ extension StateMachine {
     guard flow.source.policy == .ignore, !flow.hasFailedCleanup else { return true }
     // No policy can ignore a missing approval, or a run that has succeeded on no host at all.
     return flow.members.contains(where: \.isRejected)
-      || version.follows(.fleetRunsNeedOneSuccess) && flow.source.kind == .hosts
-        && !flow.members.contains(where: \.hasCompleted)
+      || flow.source.kind == .hosts && !flow.members.contains(where: \.hasCompleted)
   }
 
   // MARK: Planning
+
+  /// Returns whether a run selects its hosts before it begins. An approval covers the hosts that matched
+  /// at that moment, even if the run begins later.
+  func choosesHostsEarly(_ slot: Int32, _ source: Flow.Source) -> Bool {
+    source.kind == .hosts && executions[slot].isFixed
+      && executions[slot].options.approval?.decision == .approved
+  }
 
   /// Turns the plan into members.
   /// - Returns: the end reason if that is impossible, and otherwise nil.
@@ -120,11 +120,26 @@ extension StateMachine {
   ) -> String? {
     let id = executions[slot].id
     let members = plannedMembers(of: slot, source)
+    var steps: [FlowMember]?
+    if source.hasSteps {
+      steps = source.kind == .steps ? members : stepMembers(of: slot, source, after: [])
+    }
+    if let reason = admit(members, steps: steps, slot, source, &budget, &output) { return reason }
+    openSite(of: id, &output)
+    clearPlan(of: id, &output)
+    return nil
+  }
+
+  /// Adds the members to the flow, unless it would outgrow a limit or one of its steps cannot run.
+  /// - Parameter steps: the steps to check, which are those of one host in a run on several hosts.
+  /// - Returns: the end reason if the members were not added, and otherwise nil.
+  mutating func admit(
+    _ members: [FlowMember], steps: [FlowMember]?, _ slot: Int32, _ source: Flow.Source,
+    _ budget: inout Int, _ output: inout ApplyOutput
+  ) -> String? {
+    let id = executions[slot].id
     var stepsOfHosts = FlowSize()
-    if version.follows(.stepsOnHosts), source.hasSteps, !source.isTooLarge {
-      var fresh = source
-      fresh.options.plan = []
-      let steps = source.kind == .steps ? members : stepMembers(of: slot, fresh)
+    if let steps, !source.isTooLarge {
       if let part = obstacle(to: steps, of: slot) {
         flows.update(id, &output) { $0.obstacle = part }
         return part.endReason
@@ -144,7 +159,7 @@ extension StateMachine {
       (growth + stepsOfHosts + (flows[source.top]?.progress.size ?? FlowSize())).fits
     else { return FlowReason.tooLarge }
     if source.kind == .hosts { noteSelectedHosts(members, of: slot, source, &output) }
-    setMembers(members, of: id, &output)
+    addMembers(members, to: id, &output)
     return nil
   }
 
@@ -166,11 +181,9 @@ extension StateMachine {
   func plannedMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
     switch source.kind {
     case .children, .items: return source.options.plan.map(\.repeated)
-    case .steps: return stepMembers(of: slot, source)
+    case .steps: return stepMembers(of: slot, source, after: source.options.plan)
     case .hosts:
-      let target =
-        version.follows(.fixedRuns)
-        ? fixedDefinition(of: slot).options?.target : source.options.target
+      let target = fixedDefinition(of: slot).options?.target
       return hostMembers(for: hostSearch(of: slot), target ?? Target(), after: source.options.plan)
     }
   }
@@ -208,7 +221,7 @@ extension StateMachine {
           noteCleanup(ofJob: executions[slot].job)
         }
       } else {
-        if member.rule.isCleanup, flows[id]?.source.isWholeRun == true {
+        if member.rule.isCleanup {
           flows.update(member: index, of: id, &output) { $0.hasFailedCleanup = $0.isFailure }
         }
         flows.wake(id, at: time, &output)
@@ -225,12 +238,26 @@ extension StateMachine {
     let cleanup = flows[id].map { remainingCleanup(of: $0, after: $0.progress.parentState) } ?? []
     let stop = flows[id]?.progress.stop
     let spared = stop != nil && mutations.contains(.cancelsCleanup) ? [] : cleanup
-    let letsStepsFinish = stop?.letsStepsFinish == true
     let open = memberIndexes(in: id) {
       ($0.status == .open || $0.status == .held) && !spared.contains($0.rule.when)
     }
+    cancel(members: open, of: id, &budget, &output)
+    if !open.isEmpty, let source = flows[id]?.source, source.kind == .hosts {
+      // Otherwise a cleanup step on a lost host would keep the run and its key forever.
+      watchHosts(of: id, source.options.target ?? Target(), &budget, &output)
+    }
+    if cleanup.isEmpty { return open.isEmpty }
+    start(readyMembers(of: id, remaining: cleanup, &output), of: id, &budget, &output)
+    return flows[id]?.members.allSatisfy(\.isOver) ?? true
+  }
+
+  /// Cancels the executions of members, as far as the budget allows.
+  mutating func cancel(
+    members indexes: [Int], of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput
+  ) {
+    let letsStepsFinish = flows[id]?.progress.stop?.letsStepsFinish == true
     let (note, grace) = (flows[id]?.progress.cancelNote ?? "", flows[id]?.progress.cancelGrace)
-    for index in open where mayWork(budget) {
+    for index in indexes where mayWork(budget) {
       guard let child = flows[id]?.members[index].execution, let slot = executions.slot(of: child)
       else { continue }
       let live = executions[slot]
@@ -249,15 +276,6 @@ extension StateMachine {
       }
       budget -= 1
     }
-    if version.follows(.endedRunsCleanUp), !open.isEmpty, let source = flows[id]?.source,
-      source.kind == .hosts
-    {
-      // Otherwise a cleanup step on a lost host would keep the run and its key forever.
-      watchHosts(of: id, source.options.target ?? Target(), &budget, &output)
-    }
-    if cleanup.isEmpty { return open.isEmpty }
-    start(readyMembers(of: id, remaining: cleanup, &output), of: id, &budget, &output)
-    return flows[id]?.members.allSatisfy(\.isOver) ?? true
   }
 
   /// Keeps the reason and the grace period of a parent's cancellation for its members.

@@ -4,8 +4,7 @@ import Units
 /// Passes a run's pool units, its payload and its exemption from queue windows on to its parts.
 extension StateMachine {
   func shareRun(with new: NewExecution, _ options: inout FlowOptions) {
-    (options.share, options.payloadOwner, options.payloadBytes) = (RunShare(), .none, 0)
-    guard options.isWholeRun, let flow = flows[options.parent] else { return }
+    guard let flow = flows[options.parent] else { return }
     let above = flow.source.options
     options.share.lender = flow.progress.held.pools.isEmpty ? above.share.lender : options.parent
     let queue = new.queue ?? jobs[version: new.version ?? jobs[job: new.job].current].queue

@@ -8,7 +8,7 @@ extension StateMachine {
 
   /// Returns the flow whose host a step without `on` follows, or `.none` if the step is placed alone.
   func siteOwner(ofStep rule: StepRule, _ new: NewExecution, in id: RecordID) -> RecordID {
-    guard let above = flows[id]?.source.options, above.isWholeRun else { return .none }
+    guard let above = flows[id]?.source.options else { return .none }
     let owner = above.siteOwner == .none ? id : above.siteOwner
     if flows[owner]?.progress.site.workspace != RecordID.none {
       return new.version.map(hasWorkspace) == true ? owner : .none
@@ -23,7 +23,7 @@ extension StateMachine {
 
   /// Gives a flow of steps its workspace. A requeued run returns to the site of the work that it keeps.
   mutating func openSite(of id: RecordID, _ output: inout ApplyOutput) {
-    guard let flow = flows[id], flow.source.isWholeRun, flow.source.kind == .steps,
+    guard let flow = flows[id], flow.source.kind == .steps,
       flow.source.options.siteOwner == .none, let parent = parentExecution(of: id)
     else { return }
     var (site, newest) = (RunSite(depth: flow.source.options.depth), RecordID.none)
@@ -79,8 +79,7 @@ extension StateMachine {
   /// grant of the same command that names another host has no effect.
   @inline(never)
   mutating func noteHost(of slot: Int32, session: Int, _ output: inout ApplyOutput) {
-    guard let options = executions[slot].options.flow, options.isWholeRun,
-      let index = options.memberIndex,
+    guard let options = executions[slot].options.flow, let index = options.memberIndex,
       options.siteOwner != .none || options.isCommandStep && options.itemNumber == 0
     else { return }
     let (host, worker) = (hostLabel(of: slot), sessions[session].name)
@@ -151,8 +150,7 @@ extension StateMachine {
   /// Moves the run, or ends its parts, if their host stays away. It polls only while a bound part is
   /// waiting, and less often the longer that part waits. A fleet run watches its own hosts.
   mutating func watchSite(of id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput) {
-    guard flows[id]?.source.kind != .hosts, let due = flows[id]?.progress.hostCheck, due != .epoch,
-      flows[id]?.source.isWholeRun == true
+    guard flows[id]?.source.kind != .hosts, let due = flows[id]?.progress.hostCheck, due != .epoch
     else { return }
     guard due <= time else { return flows.wake(id, at: due, &output) }
     var (next, known) = (Instant.distantFuture, Bool?.none)

@@ -3,75 +3,38 @@ import Units
 
 /// Plans the steps of a flow.
 extension StateMachine {
-  /// Returns the members for the job's steps. A requeued whole run follows the plan of `RequeuePlanner`.
-  /// In earlier runs, a step is kept if it is unchanged and all the steps that it needs are kept too.
-  func stepMembers(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
+  /// Returns the members for the job's steps.
+  /// - Parameter earlier: the members that `RequeuePlanner` has planned, if the run is a requeue.
+  func stepMembers(of slot: Int32, _ source: Flow.Source, after earlier: [FlowMember])
+    -> [FlowMember]
+  {
     let job = executions[slot].job
     var definition = jobs[version: executions[slot].version].definition.policy.flow?.value
+    // Queries also show the steps of a run that is not fixed yet, and therefore follows deploys.
     if !executions[slot].isFixed, jobs[job: job].module != .none,
       let newest = flowDefinition(of: job), !newest.steps.isEmpty
     {
       definition = newest
     }
-    let steps = (source.isWholeRun ? definition?.wholeRunSteps : definition?.steps) ?? []
-    let earlier = source.options.plan
-    let repeated = source.isWholeRun ? [] : stepsToRepeat(steps, after: earlier)
+    let steps = definition?.wholeRunSteps ?? []
     var members = definition?.members(for: steps, job: jobs[job: job].name) ?? []
     for (index, step) in steps.enumerated() {
       var member = members[index]
       if let old = earlier.first(where: { $0.name == step.name }), old.isDefined(as: member) {
-        if source.isWholeRun {
-          member = old
-        } else if member.needs.allSatisfy({ members[$0].isKept }), !repeated.contains(step.name) {
-          member = old.repeated
-        }
+        member = old
       }
       member.needs = members[index].needs
-      if case .payload(let path) = step.listSource, !member.hasList, member.status != .skipped {
-        setList(of: &member, at: path, in: step.payload.isEmpty ? source.payload : step.payload)
-      }
+      setPayloadList(of: &member, step, source)
       members[index] = member
     }
     return members
   }
 
-  /// Returns the names of the steps that a requeue before machine version 11 runs again even if they
-  /// completed. This code is frozen.
-  private func stepsToRepeat(_ steps: [FlowStep], after earlier: [FlowMember]) -> Set<String> {
-    var names: Set<String> = []
-    // A cleanup step that ran after a failure may have undone the work of the steps before it.
-    for (index, member) in earlier.enumerated()
-    where member.rule.isCleanup && member.execution != .none {
-      let before = earlier.ancestors(of: index).map { earlier[$0] }
-      if before.contains(where: { $0.isFailure || $0.status == .skipped && !$0.rule.isCleanup }) {
-        names.formUnion(before.map(\.name))
-      }
-    }
-    // Apply cannot read a stored result, so a step has to produce its list again if it is missing.
-    for step in steps where !earlier.isEmpty {
-      guard case .result(let source, _) = step.listSource else { continue }
-      let old = earlier.first { $0.name == step.name }
-      let isUsable =
-        old?.hasList == true
-        && old?.rule == StepRule(step, namesNeeds: old?.rule.namesNeeds ?? true)
-        && old?.input == step.payload && (!step.runsJob || old?.job == step.jobName)
-      if !isUsable { names.insert(source) }
-    }
-    // A step that runs again loses its list, so the same applies to the steps after a repeated one.
-    for _ in steps.indices where !names.isEmpty || !earlier.isEmpty {
-      let before = names.count
-      var runsAgain = names
-      for step in steps {
-        let isReset = step.needs.contains { need in
-          runsAgain.contains(need) || earlier.first { $0.name == need }?.isDone != true
-        }
-        guard isReset || names.contains(step.name) else { continue }
-        runsAgain.insert(step.name)
-        if case .result(let source, _) = step.listSource { names.insert(source) }
-      }
-      if names.count == before { break }
-    }
-    return names
+  /// Gives a planned step its items, if it finds them in its payload.
+  func setPayloadList(of member: inout FlowMember, _ step: FlowStep, _ source: Flow.Source) {
+    guard case .payload(let path) = step.listSource, !member.hasList, member.status != .skipped
+    else { return }
+    setList(of: &member, at: path, in: step.payload.isEmpty ? source.payload : step.payload)
   }
 }
 

@@ -26,11 +26,18 @@ extension StateMachine {
     let step = members[index]
     // Such a step would undo other work, such as the previous migration or the lock of another run.
     let undone = undoneSteps(of: step, in: id).map { members[$0] }
-    if !undone.isEmpty, flows[id]?.source.isWholeRun == true,
+    if !undone.isEmpty,
       !undone.contains(where: { $0.hasStarted || $0.isKept || $0.hasCompletedWork })
     {
       return FlowReason.nothingToUndo
     }
+    return conditionalReason(toBypass: step, among: members, of: id)
+  }
+
+  /// Returns why a step is unnecessary because of its own condition or those before it, if it is.
+  func conditionalReason(toBypass step: FlowMember, among members: [FlowMember], of id: RecordID)
+    -> String?
+  {
     // A cleanup step with nothing to undo does not end a branch.
     let skipped = step.needs.map { members[$0] }
       .filter { $0.isBypassed && $0.reason != FlowReason.nothingToUndo }.map(\.name)

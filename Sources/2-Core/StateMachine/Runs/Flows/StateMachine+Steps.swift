@@ -31,7 +31,7 @@ extension StateMachine {
         state == .completed || member.rule.isCleanup,
         case .result(name, let path) = FlowStep(forEach: member.rule.forEach).listSource
       else { continue }
-      let collects = source.isWholeRun && member.rule.isCleanup
+      let collects = member.rule.isCleanup
       if collects ? member.reason == FlowReason.listTooLong : member.hasList { continue }
       let (earlier, hadList) = (collects ? member.inner : [], member.hasList)
       if collects { (member.inner, member.hasList, member.reason) = ([], false, "") }
@@ -56,7 +56,7 @@ extension StateMachine {
 
   // MARK: Running
 
-  private enum Verdict {
+  enum StepVerdict {
     case wait, run, skip
   }
 
@@ -69,12 +69,12 @@ extension StateMachine {
     // Without cleanup steps and kept steps, the direct needs of a step stand for all its ancestors.
     let usesAncestors =
       source.kind == .steps
-      && flows[id]?.members.contains { $0.rule.isCleanup || source.isWholeRun && $0.isKept } == true
+      && flows[id]?.members.contains { $0.rule.isCleanup || $0.isKept } == true
     var limit = StateMachine.flowWorkPerEntry + 1
     if let parallel = source.options.fanOut, parallel > 0 {
       limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
     }
-    var outcome = usesAncestors && source.isWholeRun ? flows[id]?.outcome : nil
+    var outcome = usesAncestors ? flows[id]?.outcome : nil
     if remaining != nil, flows[id].map({ hasTimedOut($0, $0.progress.parentState) }) == true {
       outcome = .timeout
     }
@@ -100,7 +100,7 @@ extension StateMachine {
   private func verdict(
     on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ usesAncestors: Bool,
     _ remaining: [FlowStep.When]?, _ outcome: ExecutionState?
-  ) -> Verdict {
+  ) -> StepVerdict {
     let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
     let isDue = needs.allSatisfy(\.isOver)
     // A cleanup step waits for the steps that it needs. If those were skipped early, it could start
@@ -108,7 +108,7 @@ extension StateMachine {
     if usesAncestors, !isDue { return .wait }
     if let remaining, !remaining.contains(rule.when) { return .skip }
     let before = usesAncestors ? members.ancestors(of: index).map { members[$0] } : needs
-    if source.isWholeRun, usesAncestors {
+    if usesAncestors {
       // A requeue can keep a step between two steps that run again.
       if !before.allSatisfy(\.isOver) { return .wait }
       if rule.isCleanup, hasNothingToClean(members[index], after: before, outcome) { return .skip }
@@ -124,7 +124,7 @@ extension StateMachine {
     default:
       // The success of these steps says nothing about the steps before them.
       for need in members[index].needs
-      where source.isWholeRun && source.policy != .ignore
+      where source.policy != .ignore
         && (members[need].rule.when == .always || members[need].isKept)
       {
         if members.ancestors(of: need).contains(where: { members[$0].isFailure }) { return .skip }
@@ -155,9 +155,7 @@ extension StateMachine {
   /// Returns the kinds of cleanup step that still run in a flow that is ending.
   /// - Parameter state: the state of the parent, which is `blocked` while it is live.
   func remainingCleanup(of flow: Flow, after state: ExecutionState) -> [FlowStep.When] {
-    guard flow.source.kind == .steps, flow.members.hasCleanup,
-      let job = jobs.slot(of: flow.source.job),
-      flow.source.isWholeRun || !jobs[job: job].deletion.isWithModule
+    guard flow.source.kind == .steps, flow.members.hasCleanup, jobs.slot(of: flow.source.job) != nil
     else { return [] }
     if state == .blocked { return [.failure, .always] }
     guard flow.members.contains(where: { $0.execution != .none && !$0.isKept }) else { return [] }
@@ -165,7 +163,7 @@ extension StateMachine {
   }
 
   /// Returns whether the flow's parent, or that of an enclosing flow, reached its total timeout.
-  private func hasTimedOut(_ flow: Flow, _ state: ExecutionState) -> Bool {
+  func hasTimedOut(_ flow: Flow, _ state: ExecutionState) -> Bool {
     state == .timeout
       || flows[flow.source.options.parent].map { hasTimedOut($0, $0.progress.parentState) } == true
   }

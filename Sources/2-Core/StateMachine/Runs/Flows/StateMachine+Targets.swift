@@ -5,7 +5,9 @@ import Units
 extension StateMachine {
   /// How often a wave checks its hosts. It polls because a host can be away for many reasons: its
   /// session, a drain, permissions or capabilities.
-  private static let hostCheckInterval = TimeSpan.seconds(5)
+  static func hostCheckInterval(for target: Target) -> TimeSpan {
+    min(.seconds(5), max(target.hostWait, .seconds(1)))
+  }
 
   private struct TargetHost {
     var name: Bytes
@@ -143,21 +145,33 @@ extension StateMachine {
     _ slot: Int32, _ target: Target, failures: Int, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     let id = executions[slot].id
-    guard let wave = flows[id]?.members.first(where: { !$0.isOver })?.wave else { return }
-    if flows[id]?.progress.wave != wave {
-      let hasCanaryFailed = target.canary > 0 && flows[id]?.progress.wave == 1 && failures > 0
-      if hasCanaryFailed || target.stopAfter > 0 && failures >= target.stopAfter {
-        return finish(slot, .failed, reason: FlowReason.stopped, &output)
-      }
-      let start = wave == 1 ? time : time + target.pause
-      flows.update(id, &output) { ($0.wave, $0.waveStart) = (wave, start) }
-    }
-    guard let progress = flows[id]?.progress else { return }
-    guard progress.waveStart <= time else { return flows.wake(id, at: progress.waveStart, &output) }
+    guard let wave = dueWave(slot, target, failures: failures, &output) else { return }
     watchHosts(of: id, target, &budget, &output)
     guard mayWork(budget) else { return }
     start(
       memberIndexes(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
+  }
+
+  /// Returns the wave whose hosts may run now. Returns nil during a pause, or after stopping the run
+  /// because of its failures.
+  mutating func dueWave(
+    _ slot: Int32, _ target: Target, failures: Int, _ output: inout ApplyOutput
+  ) -> Int? {
+    let id = executions[slot].id
+    guard let wave = flows[id]?.members.first(where: { !$0.isOver })?.wave else { return nil }
+    if flows[id]?.progress.wave != wave {
+      let hasCanaryFailed = target.canary > 0 && flows[id]?.progress.wave == 1 && failures > 0
+      if hasCanaryFailed || target.stopAfter > 0 && failures >= target.stopAfter {
+        finish(slot, .failed, reason: FlowReason.stopped, &output)
+        return nil
+      }
+      let start = wave == 1 ? time : time + target.pause
+      flows.update(id, &output) { ($0.wave, $0.waveStart) = (wave, start) }
+    }
+    guard let start = flows[id]?.progress.waveStart else { return nil }
+    if start <= time { return wave }
+    flows.wake(id, at: start, &output)
+    return nil
   }
 
   /// Checks the hosts of a fleet run if that is due, and wakes the run for the next check.
@@ -168,7 +182,7 @@ extension StateMachine {
     if check <= time {
       checkHosts(of: id, target, &budget, &output)
       guard mayWork(budget) else { return }
-      check = time + min(StateMachine.hostCheckInterval, max(target.hostWait, .seconds(1)))
+      check = time + StateMachine.hostCheckInterval(for: target)
       flows.update(id, &output) { $0.hostCheck = check }
     }
     flows.wake(id, at: check, &output)
@@ -208,7 +222,7 @@ extension StateMachine {
     for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[index] else { continue }
       let host = member.kind == .hosts ? member.name : host
-      let isCleanup = isCleanup || member.rule.isCleanup && flows[id]?.source.isWholeRun == true
+      let isCleanup = isCleanup || member.rule.isCleanup
       guard let slot = executions.slot(of: member.execution) else {
         // The member has ended, but its cleanup steps may be waiting for the host.
         if flows[member.execution]?.source.endedParent != nil {
@@ -223,22 +237,29 @@ extension StateMachine {
       if flows[member.execution]?.source.kind ?? .children != .children {
         checkHosts(of: member.execution, target, host: host, isCleanup: isCleanup, &budget, &output)
       }
-      let isAway = isHostAway(of: member.execution)
-      if !isAway, flows[member.execution]?.source.isHostRun == true, !hasBegunFlow(member.execution)
-      {
-        flows.wake(member.execution, at: time, &output)
-      }
       let limit = target.waitForHost == nil ? nil : target.hostWait
       let wait = isCleanup ? cleanupWait(for: host, limit: limit) : target.hostWait
-      let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
-      if isAway, member.kind == .hosts,
-        isUnsuitable(host, Admission.kind(of: slot, in: self), version: executions[slot].version)
-      {
-        budget -= 1
-        finish(slot, .expired, reason: FlowReason.hostUnsuitable, &output)
-      } else if hasWaited(isHeld ? nil : wait, slot, isAway: isAway, &budget, &output) {
-        finish(slot, .expired, reason: FlowReason.hostAway, &output)
-      }
+      checkHost(host, of: member, slot, wait: wait, &budget, &output)
+    }
+  }
+
+  /// Ends a member whose host is unsuitable, or has been away for at least `wait`.
+  mutating func checkHost(
+    _ host: String, of member: FlowMember, _ slot: Int32, wait: TimeSpan?, _ budget: inout Int,
+    _ output: inout ApplyOutput
+  ) {
+    let isAway = isHostAway(of: member.execution)
+    if !isAway, flows[member.execution]?.source.isHostRun == true, !hasBegunFlow(member.execution) {
+      flows.wake(member.execution, at: time, &output)
+    }
+    let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
+    if isAway, member.kind == .hosts,
+      isUnsuitable(host, Admission.kind(of: slot, in: self), version: executions[slot].version)
+    {
+      budget -= 1
+      finish(slot, .expired, reason: FlowReason.hostUnsuitable, &output)
+    } else if hasWaited(isHeld ? nil : wait, slot, isAway: isAway, &budget, &output) {
+      finish(slot, .expired, reason: FlowReason.hostAway, &output)
     }
   }
 

@@ -62,7 +62,7 @@ extension StateMachine {
     var source = Flow.Source(kind: parent.kind, options: parent.options)
     // In a run host by host, the steps are those of any one host.
     if parent.kind == .hosts { source.options.staysOnHost = true }
-    return plan(member, 0, source, parent.execution).map { new, _ in
+    return planByRules(member, 0, source, parent.execution).map { new, _ in
       plannedPart(of: new, below: parent.execution.id)
     }
   }
@@ -72,7 +72,7 @@ extension StateMachine {
     guard let slot = part.slot, let flow = flows[part.execution.id] else {
       return hostMembers(for: part.hostSearch, part.target ?? Target(), after: [])
     }
-    let all = flow.progress.hasMembers ? flow.members : plannedMembers(of: slot, flow.source)
+    let all = flow.progress.hasMembers ? flow.members : plannedMembersByRules(of: slot, flow.source)
     return all.filter { !$0.isKept }
   }
 

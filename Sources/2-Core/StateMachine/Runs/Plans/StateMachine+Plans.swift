@@ -88,7 +88,7 @@ extension StateMachine {
       !flow.progress.hasMembers
     else { return }
     var budget = StateMachine.flowWorkPerEntry
-    _ = planMembers(slot, flow.source, &budget, &output)
+    _ = planMembersByRules(slot, flow.source, &budget, &output)
   }
 
   /// Returns whether a step or a child of the execution, at any depth, is waiting for approval.
