@@ -46,6 +46,18 @@ struct Rules {
   /// The names of properties and variables that hold text for people.
   static let sentenceNames = ["message", "detail", "note", "hint", "sentence", "warning", "why"]
 
+  /// The files that choose between the flow rules of different machine versions, or store that choice.
+  static let mayChooseFlowRules: [String] = [
+    "Sources/2-Core/StateMachine/Versions/FlowRules.swift",
+    "Sources/2-Core/StateMachine/Versions/StateMachine+FlowRules.swift",
+    "Sources/2-Core/StateMachine/Runs/Flows/FlowOptions.swift",
+  ]
+  /// The ways to ask for a run's rules, including tests of the field from which they are derived.
+  static let flowRuleTests = [
+    "FlowRules", "flowRules", "isWholeRun", "options.run == .none", "options.run != .none",
+    "flow?.run ==", "flow?.run !=",
+  ]
+
   static func check(_ file: Tree.File, _ table: ImportTable) -> [String] {
     let lines = file.lines
     var found = imports(file, lines, table)
@@ -88,6 +100,7 @@ struct Rules {
     if !file.isTest, !mayReadSentences.contains(where: file.path.hasPrefix) {
       found += sentenceSearches(in: file)
     }
+    if !file.isTest, !mayChooseFlowRules.contains(file.path) { found += flowRuleChoices(in: file) }
     if file.isTest, !maySleep.contains(where: file.path.hasPrefix) { found += sleeps(in: file) }
     return found
   }
@@ -106,6 +119,15 @@ struct Rules {
       let isSentence = sentenceNames.contains(String(receiver.reversed())) && !literal.contains(".")
       guard hasWords || isSentence && literal.contains(where: \.isLetter) else { return nil }
       return "a search in a sentence breaks when it is reworded: give the case a code"
+    }
+  }
+
+  /// The lines that ask which flow rules a run follows.
+  static func flowRuleChoices(in file: Tree.File) -> [String] {
+    words(flowRuleTests, in: file, file.lines) { word, line, _ in
+      guard split(line).code.has(word) else { return nil }
+      return
+        "a choice between flow rules: use an entry point or a property in StateMachine/Versions"
     }
   }
 

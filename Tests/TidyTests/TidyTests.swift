@@ -21,6 +21,12 @@ import Testing
     let files = Tree.files.filter { $0.path.hasPrefix(path) }
     #expect(files.contains { !Rules.sentenceSearches(in: $0).isEmpty }, "take it out of the list")
   }
+
+  @Test(arguments: Rules.mayChooseFlowRules)
+  func everyFlowRuleExceptionIsNeeded(_ path: String) {
+    let files = Tree.files.filter { $0.path == path }
+    #expect(files.contains { !Rules.flowRuleChoices(in: $0).isEmpty }, "take it out of the list")
+  }
 }
 
 /// Tests the rules themselves: snippets that must be refused, and some that must pass.
@@ -56,6 +62,7 @@ import Testing
 
   static let raft = "Sources/2-Core/Raft/A.swift"
   static let node = "Sources/4-Runtime/Node/A.swift"
+  static let machine = "Sources/2-Core/StateMachine/"
   static let test = "Tests/2-Core/RaftTests/A.swift"
 
   @Test(arguments: [
@@ -89,6 +96,11 @@ import Testing
     .bad(node, "if version >= .v11 {}"),
     .bad(node, "if version < MachineVersion.v9.rawValue {}"),
     .good(node, "if version.follows(.flows), role >= .viewer {}"),
+    .bad(machine + "Runs/Flows/A.swift", "if flow.flowRules == .current {}"),
+    .bad(machine + "Runs/Flows/A.swift", "guard source.options.run != .none else { return }"),
+    .bad(machine + "Versions/Earlier/Flows/A.swift", "func f(_ rules: FlowRules) {}"),
+    .good(machine + "Versions/FlowRules.swift", "if flow.flowRules == .current {}"),
+    .good(machine + "Runs/Flows/A.swift", "advanceByRules(flow: id)  // See `FlowRules`."),
     .bad(raft, "let x: Double = 1"),
     .bad(raft, "let now = Date()"),
     .bad(raft, "let id = UUID()"),
