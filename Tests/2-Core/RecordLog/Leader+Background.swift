@@ -30,6 +30,7 @@ extension Leader {
         LauncherName.feature(of: "box"),
       ]
     }
+    hello.capabilities?.features += workerFeatures
     hello.capabilities?.bootId = boot
     hello.capabilities?.bootTime = boot.isEmpty ? nil : clock
     return open(hello)
@@ -125,8 +126,8 @@ extension Leader {
   // MARK: Notifications and windows
 
   /// Tries each message that is due. All tries fail if there is an error.
-  mutating func notify(error: String? = nil, isRejected: Bool = false) {
-    for recipient in machine.dueRecipients(at: clock) {
+  mutating func notify(only: String? = nil, error: String? = nil, isRejected: Bool = false) {
+    for recipient in machine.dueRecipients(at: clock) where only ?? recipient == recipient {
       if let seal = machine.planMessage(for: recipient) { propose(.sealNotices, seal.encoded()) }
       guard let message = machine.outgoingNotifications(for: recipient) else { continue }
       var settle = SettleNotificationsCommand(message)

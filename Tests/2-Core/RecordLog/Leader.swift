@@ -18,6 +18,8 @@ struct Leader {
   var principal = "ann"
   /// One of so many requests is sent twice, as after a lost answer.
   var repeatInterval = 4
+  /// The features that new workers offer in addition to those of release 0.4.0.
+  var workerFeatures: [String] = []
 
   var machine: StateMachine { recording.machine }
   /// Whether the frozen code of versions 1 and 2 applies the commands.
@@ -27,12 +29,15 @@ struct Leader {
 
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after duration: TimeSpan = .milliseconds(1), takesSmallStep: Bool = false
+    _ commands: [Command], after duration: TimeSpan = .milliseconds(1),
+    takesSmallStep: Bool = false,
+    endsOutage: Bool = false
   ) -> [CommandOutcome] {
     clock = clock + duration
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
-    batch.stamp(time: clock, seed: random.next(), takesSmallStep: takesSmallStep)
+    batch.stamp(
+      time: clock, seed: random.next(), takesSmallStep: takesSmallStep, endsOutage: endsOutage)
     recording.apply(index: machine.index.next(), term: term, batch: batch.bytes)
     storeChanges()
     return recording.output.outcomes
@@ -137,13 +142,22 @@ struct Leader {
 
   mutating func tick(after duration: TimeSpan) { propose(.tick, [], after: duration) }
 
+  mutating func rewindClock(by duration: TimeSpan) { clock = clock - duration }
+
   mutating func raiseVersion(to version: UInt32) {
     apply([Leader.raise(to: version)])
   }
 
   /// From machine version 3 on, the state keeps the release that raised the version.
   static func raise(to version: UInt32) -> Command {
-    let release = version > 9 ? "0.4.0" : version > 8 ? "0.3.0" : version > 2 ? "0.2.0" : ""
+    let release =
+      switch version {
+      case ...2: ""
+      case ...8: "0.2.0"
+      case 9: "0.3.0"
+      case 10: "0.4.0"
+      default: "0.5.0"
+      }
     return Command(
       CommandHeader(.raiseVersion, principal: release),
       body: RaiseVersionCommand(version).encoded())

@@ -5,7 +5,7 @@ import Units
 /// Random work with many flows and alerts, in which the features of machine version 10 meet the
 /// earlier ones.
 extension Scripts {
-  private static let runFeatures: [Change<Job>] = [
+  static let runFeatures: [Change<Job>] = [
     { $0.notify = NotifyPolicy(to: ["all"], startWithin: .minutes(1), successWithin: .minutes(3)) },
     { ($0.schedule, $0.timeouts) = ("* * * * *", Timeouts(startWithin: .minutes(1))) },
     { $0.timeouts = Timeouts(withoutContact: .minutes(5)) },
@@ -14,7 +14,7 @@ extension Scripts {
     { $0.payloadSchema = json(parameterSchema) },
   ]
 
-  private static let featuresOfVersion10: [Change<Job>] = [
+  static let featuresOfVersion10: [Change<Job>] = [
     { ($0.handler, $0.steps) = ("", commandSteps) },
     {
       ($0.handler, $0.steps) = ("", [FlowStep(name: "f3"), FlowStep(name: "plain", when: .always)])
@@ -44,7 +44,7 @@ extension Scripts {
 }
 
 extension Scripts.FeatureMix {
-  fileprivate mutating func runStep(_ leader: inout Leader) {
+  mutating func runStep(_ leader: inout Leader) {
     let grant = pick(leader.running)
     switch random.below(leader.machine.version >= .v10 ? 13 : 8) {
     case 0: leader.pass(.seconds(40))

@@ -71,6 +71,7 @@ public struct Coverage: Sendable {
     case .gate(let refusal): "gate.\(refusal.rule)"
     case .host(let refusal): "host.\(refusal.rule)"
     case .pool(let refusal): "pool.\(refusal.rule)"
+    case .rename(let obstacle, _, _): "rename.\(obstacle)"
     case .revision(let refusal): "revision.\(refusal.rule)"
     case .secret(let refusal): "secret.\(refusal.rule)"
     default: Mirror(reflecting: refusal).children.first?.label ?? "\(refusal)"

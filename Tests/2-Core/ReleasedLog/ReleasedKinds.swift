@@ -23,6 +23,13 @@ public enum ReleasedKinds {
   public static let version10 =
     version9 + kinds([99...99, 190...194, 257...257, 320...321, 331...331, 361...361, 380...381])
 
+  public static let version11 =
+    version10
+    + kinds([
+      197...197, 260...262, 270...270, 322...323, 330...330, 332...332, 420...420, 440...440,
+      450...450, 460...460, 470...470,
+    ])
+
   /// The kinds of records that apply writes under version 9.
   public static let recordsOfVersion9: [Keys.Kind] = {
     let numbers: [ClosedRange<UInt8>] = [
@@ -34,6 +41,11 @@ public enum ReleasedKinds {
 
   public static let recordsOfVersion10 =
     recordsOfVersion9 + [0x3A, 0x3B, 0xD0, 0xD1, 0xD2].compactMap { Keys.Kind(rawValue: $0) }
+
+  public static let recordsOfVersion11 =
+    recordsOfVersion10
+    + [0x02, 0x35, 0x37, 0x3C, 0x3D, 0x3E, 0x43, 0x4E, 0x54, 0x58, 0x9A, 0x9B, 0x9C, 0xC2]
+    .compactMap { Keys.Kind(rawValue: $0) }
 
   private static func kinds(_ numbers: [ClosedRange<UInt16>]) -> [CommandKind] {
     numbers.joined().compactMap { CommandKind(rawValue: $0) }

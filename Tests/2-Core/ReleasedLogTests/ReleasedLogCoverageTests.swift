@@ -35,6 +35,15 @@ import Units
     "revision.removed": "only queries give it",
   ]
 
+  /// Further rules that no log has under version 11.
+  static let unrecordedAt11 = [
+    "quota.host": "it takes 5,000 drained hosts",
+    "quota.principal": "it takes 10,000 locked-out principals",
+    "quota.silence": "it takes 2,000 silences, each for another job or host",
+    "signIn.tooManyLogins": "it takes 1,000 browser logins, and each of them copies the table",
+    "flow.outputsTooLarge": "it takes megabytes of outputs in one flow",
+  ]
+
   /// Rules that take a large log. Only the logs of 0.2.0 have them.
   static let recordedAt8Only = [
     "quota.bundle", "quota.member", "quota.module", "quota.queue",
@@ -97,6 +106,18 @@ import Units
     return try rulesOfVersion9().union(all.map(Coverage.rule))
   }
 
+  static func rulesOfVersion11() throws -> Set<String> {
+    var all: [Refusal] = [.host, .principal, .silence].map { .quota($0, count: 0) }
+    all += (11...14).compactMap { Refusal.SignInRule(rawValue: $0) }.map { .signIn($0) }
+    let groups: [(UInt64, ClosedRange<UInt8>)] = [
+      (155, 7...8), (190, 30...36), (190, 40...43), (195, 20...25), (205, 1...11),
+    ]
+    for (number, rules) in groups {
+      for rule in rules { all += try refusals([number...number], filledWith: rule) }
+    }
+    return try rulesOfVersion10().union(all.map(Coverage.rule))
+  }
+
   /// Returns nil if a log gives other results. Its replay stops there, so the counts are incomplete.
   private func replay(_ names: [String]) throws -> Coverage? {
     var coverage = Coverage()
@@ -149,6 +170,22 @@ import Units
 
     #expect(ReleasedKinds.recordsOfVersion10.count == 89)
     expect(counts, records: ReleasedKinds.recordsOfVersion10, events: 60)
+  }
+
+  @Test func logsOfVersion11GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
+    guard let coverage = try replay(RecordedLogs.names(of: "0.5.0")) else { return }
+    #expect(coverage.versions.keys.sorted() == [2, 8, 10, 11])
+    let counts = try #require(coverage.versions[11])
+    #expect(ReleasedKinds.version11.count == 143)
+    let unrecorded = [
+      Self.unrecordedAt8, Self.unrecordedAt9, Self.unrecordedAt10, Self.unrecordedAt11,
+    ].flatMap(\.keys)
+    expect(
+      counts, kinds: ReleasedKinds.version11, rules: try Self.rulesOfVersion11(),
+      except: Self.recordedAt8Only + unrecorded)
+
+    #expect(ReleasedKinds.recordsOfVersion11.count == 103)
+    expect(counts, records: ReleasedKinds.recordsOfVersion11, events: 60)
   }
 
   /// - Parameter events: the number of runtime events that the release has.

@@ -1,0 +1,77 @@
+import Messages
+import StateMachine
+import Units
+
+/// Random logs that add the features of machine version 11 to those of earlier versions.
+extension Scripts {
+  private static let featuresOfVersion11: [Change<Job>] = [
+    { ($0.handler, $0.steps) = ("", conditionalSteps) },
+    { ($0.handler, $0.steps, $0.workspace) = ("", conditionalSteps, true) },
+    { ($0.handler, $0.command, $0.placement) = ("", "true", Placement(required: "rack = far")) },
+    { $0.notify = NotifyPolicy(to: ["all"], afterFailures: 2) },
+  ]
+
+  /// A log that begins under version 10 is raised to version 11 halfway.
+  static func operatorRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
+    var mix = FeatureMix(random: SeededGenerator(seed: seed))
+    mix.features += runFeatures + featuresOfVersion10 + featuresOfVersion10
+    prepare(&mix, &leader)
+    let channel = NoticeChannel(name: "all", url: "https://example.org", allJobs: true)
+    leader.expectAccepted(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
+    let raise = leader.machine.version >= .v11 ? 0 : steps / 2
+    for step in 0..<steps {
+      if step == raise {
+        leader.raiseVersion(to: 11)
+        mix.features += featuresOfVersion11 + featuresOfVersion11
+      }
+      switch mix.random.below(8) {
+      case 0, 1: mix.runStep(&leader)
+      case 2 where step >= raise: mix.operatorStep(&leader)
+      default: mix.step(&leader)
+      }
+    }
+    leader.pass(.hours(24 * 100))
+    leader.clean()
+  }
+}
+
+extension Scripts.FeatureMix {
+  fileprivate mutating func operatorStep(_ leader: inout Leader) {
+    let (host, job) = ("h\(random.below(4))", "f\(random.below(4))")
+    let until = leader.clock + .minutes(2)
+    switch random.below(14) {
+    case 0:
+      leader.send(
+        .drainHost, DrainHostRequest(host: host, untilTime: until, holdSteps: isOne(in: 3)))
+    case 1: leader.send(.resumeHost, ResumeHostRequest(host: host))
+    case 2: leader.send(.addHost, Scripts.sshHost("h3"))
+    case 3:
+      let silence =
+        isOne(in: 2) ? Silence(job: job, untilTime: until) : Silence(host: host, untilTime: until)
+      leader.send(.createSilence, CreateSilenceRequest(silence: silence))
+    case 4:
+      guard let id = pick(leader.incidents) else { return }
+      leader.send(
+        .acknowledgeIncident, AcknowledgeIncidentRequest(incident: id, undo: isOne(in: 4)))
+    case 5:
+      for (old, new) in [(job, "renamed"), ("renamed", job)] {
+        leader.send(.renameJob, RenameJobRequest(job: old, newName: new))
+      }
+    case 6: leader.setTimeBack(by: .seconds(30))
+    case 7:
+      leader.review(
+        isOne(in: 2) ? [ClusterFinding(check: "disk", subject: "n1", isSevere: true)] : [])
+    case 8:
+      let schedule = Schedule(name: "s\(random.below(2))", job: job, timing: .cron("* * * * *"))
+      var definition = Job(name: job, handler: "run")
+      pick(features)?(&definition)
+      leader.send(
+        .applyJobs, ApplyJobsRequest(jobs: [definition], withSchedules: true, schedules: [schedule])
+      )
+    default:
+      let failing = isOne(in: 3) ? job : ""
+      leader.endAttempts { $0.job == failing }
+      leader.startReady()
+    }
+  }
+}
