@@ -32,7 +32,7 @@ extension Scripts {
     enable.lifetime = .minutes(5)
     leader.expect("lastAdmin", .enableAccess, enable)
     enable.lifetime = .hours(24 * 3_661)
-    leader.expect("spanOutOfRange", .enableAccess, enable)
+    leader.expect("durationOutOfRange", .enableAccess, enable)
     enable.lifetime = nil
     for _ in 0..<2 { leader.expectAccepted(.enableAccess, enable) }
 

@@ -22,7 +22,7 @@ extension Scripts {
       ("wrongType", #"{"name":"s","capabilities":{"jobs":{"handlers":null}}}"#),
       ("unknownMember", #"{"name":"s","$schema":"x"}"#),
       ("unknownMember", #"{"name":"s","capabilities":{"api":{"routes":[]}}}"#),
-      ("spanOutOfRange", module(#""timeout":"721h""#)),
+      ("durationOutOfRange", module(#""timeout":"721h""#)),
       ("badPointer", module(#""indexedLabels":[{"key":"k","pointer":"a"}]"#)),
     ]
     for (rule, text) in refused { leader.expect(rule, .applyModule, apply(Bytes(text.utf8))) }

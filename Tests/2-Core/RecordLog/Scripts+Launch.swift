@@ -20,7 +20,7 @@ extension Scripts {
         ("outOfRange", { $0.retry = RetryPolicy(multiplierPermille: 999) }),
         ("outOfRange", { $0.retry = RetryPolicy(finalExitCodes: [256]) }),
         ("outOfRange", { $0.logs = LogPolicy(limitBytes: 1) }),
-        ("spanOutOfRange", { $0.timeouts = Timeouts(killGrace: .hours(2)) }),
+        ("durationOutOfRange", { $0.timeouts = Timeouts(killGrace: .hours(2)) }),
         ("badSelector", { $0.placement = Placement(required: "rack =") }),
       ])
     let nul = #"{"name":"nul","command":"a\u0000"}"#
