@@ -21,6 +21,10 @@ import unattended
 from .accounts import Accounts
 
 
+def kits(*arguments: str) -> list[str]:
+    return subprocess.check_output([ROOT / "tools/kits", *arguments], text=True).splitlines()
+
+
 def package(source: Path, work: Path) -> Path:
     if source.is_file():
         return source.resolve()
@@ -35,7 +39,9 @@ def package(source: Path, work: Path) -> Path:
 def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: ExitStack) -> None:
     work = Path(tempfile.mkdtemp(dir=folder))
     cleanup.callback(subprocess.call, ["rm", "-rf", "--one-file-system", str(work)])
-    old, new = package(options.old, work), package(options.bin, work)
+    kit = Path(kits()[-1])
+    old = package(options.old or Path(kits("--programs", str(kit))[0]), work)
+    new = package(options.bin, work)
     root = os.environ.setdefault("CARILLON_TEST_ROOT", str(ROOT / ".build/bare-root"))
     subprocess.run([ROOT / "Tests/PackageTests/bare-root", root, "systemd"], check=True)
     # The package tests' module reads these variables when it is imported.
@@ -52,7 +58,7 @@ def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: Exi
 
     site, random, seconds = machines.Site(folder, cleanup), Random(options.seed), options.seconds
     site.found()
-    start = jobs.before_upgrade(site, seconds)
+    start = jobs.before_upgrade(site, seconds, kit)
     spawn(sample)
     time.sleep(max(0, start - time.time()))
     faults.inject(site, random, [*faults.CLEAN, *faults.DROPS], start + seconds / 8)
@@ -70,7 +76,7 @@ def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: Exi
 def main() -> int:
     parser = Parser("tools/soak unattended", description=unattended.__doc__)
     add = parser.add_argument
-    add("--old", type=Path, help="the directory with the programs of release 0.4.0, or its package")
+    add("--old", type=Path, help="the newest release's programs or package (default: its kit's)")
     add("--bin", type=Path, help="the directory with the programs to upgrade to, or their package")
     add("--seconds", type=positive, default=7200, help="how long the schedules run (default 7200)")
     add("--seed", type=positive, default=int(time.time()), help="the seed of the faults")
@@ -78,8 +84,8 @@ def main() -> int:
     add("--evidence", type=Path, help="only repeat the accounting of an earlier run's evidence")
     options, report = parser.parse_args(), Report(False)
     if not (folder := options.evidence):
-        if not options.old or not options.bin or options.seconds < 240:
-            parser.error("--old and --bin are required, and --seconds must be at least 240")
+        if not options.bin or options.seconds < 240:
+            parser.error("--bin is required, and --seconds must be at least 240")
         options.dir.mkdir(parents=True, exist_ok=True)
         folder = Path(tempfile.mkdtemp(prefix="soak.", dir=options.dir)).resolve()
         report.say(f"seed {options.seed}; the evidence and the logs are kept in {folder}")

@@ -7,7 +7,7 @@ from pathlib import Path
 from random import Random
 
 from machine import run, until
-from nodes import ROOT
+from nodes import MACHINE_VERSION, ROOT
 
 from .machines import HOSTS, NODES, UNITS, Site
 from .records import Fault, append
@@ -79,9 +79,6 @@ def inject(site: Site, random: Random, kinds: list[str], end: float) -> None:
         with ExitStack() as undo:
             begin(site, kind, name, undo)
             time.sleep(seconds)
-        # Release 0.4.0 does not replace an impaired leader, which therefore affects every job.
-        if kind in PARTIAL and name in NODES and not site.is_upgraded:
-            name = "cluster"
         append(site.folder, Fault(kind, name, start, time.time()))
         time.sleep(random.uniform(20, 60))
     time.sleep(max(0, end - time.time()))
@@ -99,5 +96,4 @@ def upgrade(site: Site, package: Path) -> None:
         site.admin("clusterctl member list --wait-voters 3 --timeout 5m")
         append(site.folder, Fault("upgrade", name, start, time.time()))
         time.sleep(15 if name in NODES else 0)
-    until("the version rises", lambda: int(site.status()["machineVersion"]) > 10)
-    site.is_upgraded = True
+    until("the version rises", lambda: int(site.status()["machineVersion"]) >= MACHINE_VERSION)

@@ -5,8 +5,6 @@ import shutil
 import time
 from pathlib import Path
 
-from nodes import ROOT
-
 from .machines import ADDRESSES, ENDPOINTS, HOSTS, UNITS, Site
 from .records import Plan, append
 
@@ -54,7 +52,7 @@ def create(
     append(site.folder, Plan(job, list(times), parts.split(), machines, policy))
 
 
-def before_upgrade(site: Site, seconds: int) -> int:
+def before_upgrade(site: Site, seconds: int, kit: Path) -> int:
     """Returns the time of the first runs."""
     for machine in site.machines.values():
         machine.write("/srv/work", WORK)
@@ -72,7 +70,7 @@ def before_upgrade(site: Site, seconds: int) -> int:
     host = site.machines["h2"]
     host.write("/srv/token", site.admin("cat token"))
     shutil.copy(Path(__file__).with_name("worker.py"), host.root / "srv")
-    shutil.unpack_archive(ROOT / "Tests/ReleaseTests/1570586/client/library.zip", host.root / "srv")
+    shutil.unpack_archive(kit / "client/library.zip", host.root / "srv")
     unit = f"Environment=CARILLON_ENDPOINTS={ENDPOINTS}\nExecStart=python3 /srv/worker.py"
     host.write("/etc/systemd/system/library.service", f"[Service]\nRestart=always\n{unit}\n")
     host.sh("systemctl add-wants multi-user.target library; systemctl start library")

@@ -28,7 +28,7 @@ CLONE_NEWNET = 0x40000000
 
 class Site:
     def __init__(self, folder: Path, cleanup: ExitStack) -> None:
-        self.folder, self.accepts_mail, self.is_upgraded = folder, True, False
+        self.folder, self.accepts_mail = folder, True
         base = with_package_file(Machine("base", [BARE_ROOT]))
         base.sh("""apt install --no-install-recommends ./carillon_*.deb ca-certificates \
               openssh-server python3-grpcio python3-protobuf
