@@ -2,8 +2,8 @@
 """Tests that flows which an earlier release began finish after a rolling upgrade.
 
 The workers stay at the earlier release, as they do in a real upgrade, and finally run a flow with the
-new kinds of steps. The earlier release must be 0.3.0 or later. Its programs may be compressed, as in
-clusterd.xz.
+new kinds of steps. The earlier release must be 0.3.0 or later, and from 0.5.0 on, one flow has outputs,
+conditions and a workspace. The release's programs may be compressed, as in clusterd.xz.
 """
 
 import argparse
@@ -81,16 +81,35 @@ class Flows(unittest.TestCase):
         end = eventually(f"the end of {run}", ended, 120)
         self.assertEqual(end["state"], "COMPLETED", end)
 
+    def machine_version(self) -> int:
+        return int(self.json("status")[0]["machineVersion"])
+
     def upgrade(self) -> None:
         self.cluster.programs = self.new
         for node in self.cluster.nodes.values():
             node.stop()
             node.program = self.new / "clusterd"
             self.cluster.start()
-        eventually(
-            "the new machine version",
-            lambda: int(self.json("status")[0]["machineVersion"]) == MACHINE_VERSION,
-        )
+        eventually("the new machine version", lambda: self.machine_version() == MACHINE_VERSION)
+
+    def begin_pipeline(self) -> str:
+        """Starts a run whose last steps need an output and a file from before the upgrade."""
+        fetch = 'echo data >file; echo rows=3 >>"$CARILLON_OUTPUT"'
+        report = f'CARILLON_RESULTS= {self.record} report "$rows" "$(cat file)"'
+        steps = [
+            {"name": "fetch", "command": fetch},
+            {"name": "held", "needs": ["fetch"], "job": "held"},
+            *(
+                {"name": name, "needs": ["held"], "condition": condition, "command": report}
+                for name, condition in [
+                    ("empty", "outputs.fetch.rows = 0"),
+                    ("report", "outputs.fetch.rows > 0"),
+                ]
+            ),
+        ]
+        job = {"name": "pipeline", "on": "host = h1", "workspace": True, "steps": steps}
+        self.ctl("job", "apply", "-f", "-", stdin=json.dumps(job))
+        return self.begin("pipeline", "pipeline")
 
     def test_flows_finish_after_the_upgrade(self) -> None:
         # The attempts outlast an election, however slow the machine is.
@@ -112,24 +131,24 @@ class Flows(unittest.TestCase):
             self.begin("gated", "approval"),
             self.begin("release", "step-approval"),
             self.begin("last", "family", "--children", str(children)),
-            self.begin("waves", "fleet"),
         ]
-        before = {
-            "steps": 2,
-            "queued": 0,
-            "approval": 0,
-            "step-approval": 1,
-            "family": 2,
-            "fleet": 2,
-        }
+        before = {"steps": 2, "queued": 0, "approval": 0, "step-approval": 1, "family": 2}
+        has_outputs = self.machine_version() >= 11
+        if has_outputs:
+            runs.append(self.begin_pipeline())
+            before["pipeline"] = 1
 
         def counts() -> dict[str, int]:
             return {name: len(self.trace(name)) for name in before}
 
         eventually("each flow is under way", lambda: counts() == before)
+        eventually("two approvals", lambda: len(self.json("execution", "approvals")) == 2)
+        # This run begins last, so that the upgrade begins during its pause.
+        runs.append(self.begin("waves", "fleet"))
+        before["fleet"] = 2
+        eventually("the first wave", lambda: counts() == before)
         # This keeps the second wave back even if the upgrade takes longer than the pause.
         self.ctl("job", "disable", "waves")
-        eventually("two approvals", lambda: len(self.json("execution", "approvals")) == 2)
 
         self.upgrade()
         self.assertEqual(counts(), before)
@@ -149,6 +168,8 @@ class Flows(unittest.TestCase):
         family, fleet = self.trace("family"), self.trace("fleet")
         self.assertEqual([*sorted(family[:2]), *family[2:]], ["first h1", "held h1", "last h1 {}"])
         self.assertEqual([*sorted(fleet[:2]), *fleet[2:]], [f"waves {host}" for host in HOSTS])
+        if has_outputs:
+            self.assertEqual(self.trace("pipeline")[1:], ["report 3 data h1"])
         self.check_new_steps_on_old_workers()
 
     def check_new_steps_on_old_workers(self) -> None:
