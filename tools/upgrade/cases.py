@@ -4,8 +4,9 @@
 
 The expected result is the error's reason, or "" if the call succeeds. `A|B` allows either result, for
 calls whose result depends on timing. In `A|UNIMPLEMENTED|B`, UNIMPLEMENTED and the results after it are
-those of earlier releases, and are failures once the upgrade has finished. UNIMPLEMENTED by itself is for a
-field that the API declares, but that no release supports.
+those of earlier releases, and are failures once the upgrade has finished. If the old build has returned A,
+UNIMPLEMENTED is also a failure during the upgrade, so a case need not say which release added it.
+UNIMPLEMENTED by itself is for a field that the API declares, but that no release supports.
 
 In strings, `~` is replaced by the round's tag, and "$name" by a value that an earlier case in the block
 has saved. The fields `last_grant` and `held` of WorkerService requests are filled in automatically. Use

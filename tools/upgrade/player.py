@@ -3,6 +3,7 @@
 import hashlib
 import io
 import json
+import os
 import re
 import tarfile
 import threading
@@ -103,6 +104,21 @@ class Journal:
             self.sent[method] += 1
 
 
+class OldBuild:
+    """Learns which cases the old build implements. Those must not become UNIMPLEMENTED in the upgrade."""
+
+    def __init__(self, upgrading: str) -> None:
+        self.upgrading = upgrading
+        self.implemented: set[tuple[str, int]] = set()
+
+    def allowed(self, case: tuple[str, int], expected: str, answer: Answer) -> str:
+        """Records the answer, and removes UNIMPLEMENTED from `expected` if the case is implemented."""
+        current, separator, earlier = expected.partition("|UNIMPLEMENTED")
+        if separator and fits(answer, current) and not os.path.exists(self.upgrading):
+            self.implemented.add(case)
+        return current + earlier if case in self.implemented else expected
+
+
 class Session:
     """The state that a worker must send with each call: its last grant and the leases it holds."""
 
@@ -125,13 +141,14 @@ class Player:
         self,
         cluster: Cluster,
         journal: Journal,
+        old_build: OldBuild,
         random: Random,
         rate: float,
         stopped: threading.Event,
         nodes: list[str],
     ) -> None:
         self.cluster, self.journal, self.random, self.stopped = cluster, journal, random, stopped
-        self.pause = 1 / rate
+        self.old_build, self.pause = old_build, 1 / rate
         self.nodes = {f"n{number}": address for number, address in enumerate(nodes, 1)}
         self.sessions: dict[str, Session] = {}
         # Whether the upgrade had finished when the current block began.
@@ -194,7 +211,7 @@ class Player:
                 answer = self.lease(method, filled)
             else:
                 answer = self.send(method, expected, self.request(method, filled))
-            expected = self.allowed(expected)
+            expected = self.old_build.allowed((block, number), self.allowed(expected), answer)
             if not fits(answer, expected):
                 self.journal.trouble(
                     f"{block}, case {number} ({tag}): {method} returned {answer}; expected {expected or 'OK'}"
@@ -228,6 +245,7 @@ class Player:
                 return
             expected = self.allowed("MESSAGE_MALFORMED|UNIMPLEMENTED")
             answer = self.send(method, expected, MALFORMED)
+            expected = self.old_build.allowed((method, 0), expected, answer)
             if not fits(answer, expected):
                 self.journal.trouble(f"{method} with a malformed request returned {answer}")
 

@@ -1,19 +1,20 @@
 """Sends the cases in cases.py to a cluster with plain grpcio, until it receives SIGTERM.
 
 Writes each call that has an idempotency key to CALLS, together with its response. Writes each unexpected
-result to TROUBLES, and the number of each new round to ROUNDS. On exit, prints the number of cases
-that were sent for each method.
+result to TROUBLES, and "began N" and "ended N" for each round to ROUNDS. SIGUSR1 abandons the current
+round for a new one. On exit, prints the number of cases that were sent for each method.
 """
 
 import argparse
 import os
 import signal
 import threading
+from collections import Counter
 from random import Random
 
 from api import Cluster, Schema
 from cases import BLOCKS, START
-from player import Journal, Player
+from player import Journal, OldBuild, Player
 from slow_worker import work_slowly
 from stream_worker import work_by_stream
 
@@ -27,17 +28,31 @@ class Rounds:
     def __init__(self, random: Random, path: str) -> None:
         self.random, self.path, self.lock = random, path, threading.Lock()
         self.number, self.left = 0, []  # type: int, list[str]
+        self.finished: Counter[int] = Counter()
 
-    def next(self) -> tuple[str, str]:
-        """Returns the next block's name, and the text that replaces `~` in the block."""
+    def note(self, text: str) -> None:
+        with open(self.path, "a", encoding="utf-8") as file:
+            file.write(text + "\n")
+
+    def next(self) -> tuple[str, int]:
+        """Returns the next block's name, and the number of its round."""
         with self.lock:
             if not self.left:
                 self.number += 1
                 self.left = [*BLOCKS, MALFORMED]
                 self.random.shuffle(self.left)
-                with open(self.path, "a", encoding="utf-8") as file:
-                    file.write(f"{self.number}\n")
-            return self.left.pop(), f"r{self.number}"
+                self.note(f"began {self.number}")
+            return self.left.pop(), self.number
+
+    def finish_block(self, number: int) -> None:
+        with self.lock:
+            self.finished[number] += 1
+            if self.finished[number] == len(BLOCKS) + 1:
+                self.note(f"ended {number}")
+
+    def abandon(self) -> None:
+        with self.lock:
+            self.left = []
 
 
 def main() -> None:
@@ -47,6 +62,9 @@ def main() -> None:
     parser.add_argument("--calls", required=True)
     parser.add_argument("--troubles", required=True)
     parser.add_argument("--rounds", required=True)
+    parser.add_argument(
+        "--upgrading", default="", help="a file that exists once the upgrade begins"
+    )
     parser.add_argument("--upgraded", default="", help="a file that exists after the upgrade")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--rate", type=float, default=100, help="cases per second for each client")
@@ -59,18 +77,21 @@ def main() -> None:
     stopped = threading.Event()
     for name in (signal.SIGTERM, signal.SIGINT):
         signal.signal(name, lambda *_: stopped.set())
+    rounds = Rounds(Random(arguments.seed), arguments.rounds)
+    signal.signal(signal.SIGUSR1, lambda *_: rounds.abandon())
     schema = Schema(arguments.schema)
     nodes = arguments.endpoints.split(",")
     with (
         open(arguments.calls, "w", encoding="utf-8") as calls,
         open(arguments.troubles, "w", encoding="utf-8") as troubles,
     ):
-        journal = Journal(calls, troubles)
+        journal, old_build = Journal(calls, troubles), OldBuild(arguments.upgrading)
 
         def client(number: int) -> Player:
             return Player(
                 Cluster(schema, arguments.endpoints, arguments.patience),
                 journal,
+                old_build,
                 Random(arguments.seed * 1000 + number),
                 arguments.rate,
                 stopped,
@@ -82,17 +103,16 @@ def main() -> None:
         known = {case[0] for block in [START, *BLOCKS.values()] for case in block}
         served = [one for one in schema.writes() if one in known and one not in STREAMS]
 
-        rounds = Rounds(Random(arguments.seed), arguments.rounds)
-
         def play(number: int) -> None:
             player = client(number)
             while not stopped.is_set():
-                name, tag = rounds.next()
+                name, round_number = rounds.next()
                 player.is_upgraded = os.path.exists(arguments.upgraded)
                 if name == MALFORMED:
                     player.malformed(served)
                 else:
-                    player.play(name, BLOCKS[name], tag)
+                    player.play(name, BLOCKS[name], f"r{round_number}")
+                rounds.finish_block(round_number)
 
         threads = [
             threading.Thread(target=play, args=(one,)) for one in range(1, arguments.clients + 1)
