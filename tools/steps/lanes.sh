@@ -123,24 +123,28 @@ alone() { side_by_side "$*"; }
 in_foreground() { if [ "$dry_run" = yes ]; then echo "$1"; else run_step "$1"; fi; }
 
 declare -A idle_groups=()
-# start_in_idle_time STEP: runs the step in parallel with later steps, using only the CPU time that they leave idle.
+# start_in_idle_time STEPS: runs the steps one after another, in parallel with later steps, using only the CPU time
+# that those leave idle.
 start_in_idle_time() {
-  is_selected "$1" || return 0
-  [ "$dry_run" = no ] || { echo "$1 &"; return; }
-  in_background run_idle_step "$1"
-  idle_groups[$1]=$!
+  local name chosen=''
+  for name in $1; do ! is_selected "$name" || chosen+=" $name"; done
+  [ -n "$chosen" ] || return 0
+  [ "$dry_run" = no ] || { echo "${chosen# } &"; return; }
+  in_background run_idle_steps "$chosen"
+  idle_groups[$chosen]=$!
 }
 
-run_idle_step() {
+run_idle_steps() {
+  local name
   chrt --idle --pid 0 $BASHPID
-  run_step "$1" held
+  for name in $1; do run_step "$name" held; done
 }
 
 wait_for_idle_time() {
   local name
   [ ${#idle_groups[@]} -gt 0 ] || return 0
   touch "$work/idle-time-ended"
-  for name in "${!idle_groups[@]}"; do wait_for_lane "${idle_groups[$name]}" " $name"; done
+  for name in "${!idle_groups[@]}"; do wait_for_lane "${idle_groups[$name]}" "$name"; done
 }
 
 # Succeeds once the run waits only for the steps in idle time, which should then finish soon.

@@ -17,31 +17,41 @@ run_schedule() {
   stop_on_failure
 
   alone target filter
-  # The first lane is CPU-bound, while the second lane mostly waits until it reaches the seeds.
-  side_by_side 'core changed unit' 'smoke seeds unit-io scripts'
+  side_by_side 'core changed' 'smoke seeds'
   alone swift-library
 
-  # A plain tools/test must also finish on a machine that is never idle.
-  local in_idle_time=start_in_idle_time
-  [ -n "$level" ] || in_idle_time=alone
-  $in_idle_time simulator
   # The short forms of these steps do not depend on time. Their full forms watch real nodes or make a release build.
   if [ "$full" = no ]; then tolerant=alarms; else demanding='alarms cost'; fi
-  # At most two of these steps run at a time. The order keeps the expensive ones apart: fault injection, the browser
-  # and the emulator.
+
+  # The steps that only compute get the CPU time that the others leave. A run without the slow steps has no such
+  # time, and must also finish on a machine that is never idle.
+  local in_idle_time=start_in_idle_time waiting='unit-io scripts'
+  if ! is_among "$level" --slow --ci --full; then
+    side_by_side unit "$waiting"
+    in_idle_time=alone waiting=''
+    alone simulator
+  else
+    start_in_idle_time 'unit simulator'
+  fi
+  # The order keeps the expensive steps apart: fault injection, the browser and the emulator.
   side_by_side "failpoints power-cuts processes console hosts $tolerant" \
-    'commands notices handlers python package rest django launchers bucket fuzz'
-  # The nodes of the kits and of `upgrade` have a low priority, so other steps would starve them.
+    'commands notices handlers python package rest fuzz' "$waiting django launchers bucket"
+
+  [ "$full" = yes ] || $in_idle_time cost
   for kit in "${kits[@]}"; do
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
   done
-  if has_namespaces; then side_by_side "$others" upgrade; else alone "$others upgrade"; fi
-  # The libraries' tests need the CPUs promptly, but leave them idle for most of the time.
-  [ "$full" = yes ] || $in_idle_time cost
-  alone conformance py-library node
+  # The nodes of the kits and of `upgrade` have a low priority, so the steps above would starve them. The libraries'
+  # tests need the CPUs promptly, but leave them idle for most of the time.
+  local libraries='conformance py-library node'
+  if has_namespaces; then
+    side_by_side "$others" upgrade "$libraries"
+  else
+    alone "$others upgrade $libraries"
+  fi
   wait_for_idle_time
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover languages neighbours "$demanding"
+  alone "$first" load failover languages neighbours "$demanding" version-rules
 }

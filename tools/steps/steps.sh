@@ -360,5 +360,8 @@ step_languages() { python_tests library test_languages; }
 describe swift-library full library "a package outside the checkout that depends on the library by a git URL"
 step_swift_library() { tests Tests/PackageTests/swift-library $bin; }
 
+describe version-rules full releases "shifting each rule of the newest released machine version fails a replay"
+step_version_rules() { tests tools/shift-rules; }
+
 describe neighbours full performance "one client's latency while others send large requests, on a release build"
 step_neighbours() { tests tools/soak neighbours --short; }

@@ -55,7 +55,7 @@ public struct Raft: Sendable {
   var now = Monotonic.zero
   var generator: SeededGenerator
   var staging = Staging()
-  /// Known bugs that tests switch on. Empty in production.
+  /// Deliberate bugs that tests switch on. Empty in production.
   package var mutations: RaftMutations = []
 
   /// Starts from the state on disk. `seed` determines the election jitter and the numbers of

@@ -1,4 +1,4 @@
-/// Known bugs of the core, each behind a switch that only tests set. The tests must find every one
+/// Deliberate bugs of the core, each behind a switch that only tests set. The tests must find every one
 /// of them.
 package struct RaftMutations: OptionSet, Sendable {
   package let rawValue: UInt32

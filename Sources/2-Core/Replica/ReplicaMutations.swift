@@ -1,7 +1,7 @@
 package import Raft
 package import StateMachine
 
-/// Known bugs of the replica, which only the simulator's tests switch on. The tests must find every
+/// Deliberate bugs of the replica, which only the simulator's tests switch on. The tests must find every
 /// one.
 package struct ReplicaMutations: OptionSet, Sendable {
   package let rawValue: UInt32

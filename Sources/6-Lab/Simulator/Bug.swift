@@ -2,7 +2,7 @@ import Raft
 import Replica
 import StateMachine
 
-/// The catalogue of known bugs. Each bug is a switch in the target that would contain it, and most
+/// The catalogue of deliberate bugs. Each bug is a switch in the target that would contain it, and most
 /// have been seen in similar systems.
 package struct Bug: Sendable {
   package enum Module: String, Sendable, CaseIterable {

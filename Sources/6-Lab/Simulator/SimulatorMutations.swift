@@ -2,7 +2,7 @@ package import Raft
 package import Replica
 package import StateMachine
 
-/// Known bugs that a run reintroduces, by target. The simulator is tested by finding each of them.
+/// Deliberate bugs that a run reintroduces, by target. The simulator is tested by finding each of them.
 package struct SimulatorMutations: Sendable {
   package var raft: RaftMutations = []
   package var state: StateMutations = []
@@ -12,7 +12,7 @@ package struct SimulatorMutations: Sendable {
   package init() {}
 }
 
-/// Known bugs of the layers below a replica.
+/// Deliberate bugs of the layers below a replica.
 package struct DiskMutations: OptionSet, Sendable {
   package let rawValue: UInt32
 

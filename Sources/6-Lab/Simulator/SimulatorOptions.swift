@@ -21,7 +21,7 @@ public struct SimulatorOptions: Sendable {
   /// Receives each line of the history immediately, because a process that traps loses the lines
   /// that it has kept.
   public var echo: (@Sendable (String) -> Void)?
-  /// Known bugs to reintroduce.
+  /// Deliberate bugs to switch on.
   package var mutations = SimulatorMutations()
   /// Lets directed tests change what the seed drew.
   var adjust: @Sendable (inout FaultMix) -> Void = { _ in }

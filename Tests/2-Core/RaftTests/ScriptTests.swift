@@ -64,7 +64,7 @@ extension ScriptTests {
     ("19-steady-reads.txt", .skipsPeriodicWork),
     ("bug-08b-an-answer-to-an-earlier-term.txt", .answersOldTerms),
   ])
-  func knownBugChangesScriptOutput(_ name: String, _ mutations: RaftMutations) throws {
+  func deliberateBugChangesScriptOutput(_ name: String, _ mutations: RaftMutations) throws {
     let file = ScriptTests.folder.appending(path: name)
     let written = try String(contentsOf: file, encoding: .utf8)
     #expect(Script(written).run(mutations) != written)

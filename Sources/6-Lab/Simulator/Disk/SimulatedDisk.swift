@@ -13,7 +13,7 @@ struct SimulatedDisk {
   /// The configurations in the log and at its base, kept beside the log as `Node` does.
   private(set) var configurations = StoredConfigurations()
 
-  /// Known bugs to reintroduce.
+  /// Deliberate bugs to switch on.
   let mutations: DiskMutations
 
   init(_ mix: FaultMix, _ mutations: DiskMutations, seed: UInt64) {

@@ -77,7 +77,7 @@ struct SimulatedLog {
   /// Records up to this sequence number are certainly synced, so damage to them must be detected.
   private(set) var proven: UInt64 = 0
 
-  /// Known bugs to reintroduce.
+  /// Deliberate bugs to switch on.
   let mutations: DiskMutations
   /// Whether to track the locations of records, which only faults need.
   private let tracksLocations: Bool

@@ -5,7 +5,7 @@ import Units
 
 @testable import Raft
 
-/// Tests the simulation itself: it must find known bugs, put back on purpose.
+/// Tests the simulation itself: it must find deliberate bugs, put back on purpose.
 @Suite struct MutationTests {
   struct Bug: CustomTestStringConvertible, Sendable {
     let name: String
@@ -26,7 +26,7 @@ import Units
 
   /// Three more bugs, `commitsEarlierTerms`, `trustsOldMarks` and `changesInOneStep`, need so
   /// rare a sequence of events that scripts 05, 14, 10 and bug-01 lead up to them instead
-  /// (`ScriptTests.knownBugChangesScriptOutput`).
+  /// (`ScriptTests.deliberateBugChangesScriptOutput`).
   static let bugs = [
     Bug(name: "votes before its sync", mutation: .votesBeforeSync),
     Bug(name: "acknowledges before its sync", mutation: .acknowledgesBeforeSync),

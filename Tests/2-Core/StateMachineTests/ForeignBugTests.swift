@@ -4,8 +4,8 @@ import Units
 
 @testable import StateMachine
 
-/// Bugs that were seen in similar systems: docs/internals/known-bugs.md.
-@Suite struct KnownBugTests {
+/// Bugs that were seen in similar systems: docs/internals/deliberate-bugs.md.
+@Suite struct ForeignBugTests {
   /// Bug 21: a leader that hung in its disk is deposed, continues, and takes everybody's leases
   /// away. Its command carries its term, so it has no effect in an entry of another term.
   @Test func bug21CommandOfADeposedLeaderHasNoEffect() throws {
@@ -49,15 +49,15 @@ import Units
       node.send(.publishEvents, PublishEventsRequest(events: [EventDraft(name: "new.n\(number)")]))
     }
     #expect(
-      try KnownBugTests.read(node, from: 1, pages: 7) == Array(1...node.machine.nextEvent - 1))
+      try ForeignBugTests.read(node, from: 1, pages: 7) == Array(1...node.machine.nextEvent - 1))
     _ = try KeepingTests.retain(&node)
     let first = node.machine.events.first
     #expect(first > 50)
-    let page = try KnownBugTests.page(node, from: 3, limit: 7)
+    let page = try ForeignBugTests.page(node, from: 3, limit: 7)
     #expect(page.firstOffset == first, "whoever asked from 3 on sees that it is not there")
     #expect(page.events.first?.offset == first)
     #expect(
-      try KnownBugTests.read(node, from: 3, pages: 7) == Array(first..<node.machine.nextEvent))
+      try ForeignBugTests.read(node, from: 3, pages: 7) == Array(first..<node.machine.nextEvent))
     let gone = node.query(.getEvent, GetEventRequest(event: "#3"))
     #expect(gone.reason == .offsetTrimmed)
     // A restart does not give out an offset twice either.

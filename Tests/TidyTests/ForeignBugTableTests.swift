@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-/// docs/internals/known-bugs.md names a scenario for each of the 28 known bugs, and every scenario
-/// exists.
-@Suite struct KnownBugTableTests {
+/// docs/internals/deliberate-bugs.md names a scenario for each of the 28 bugs of other systems, and
+/// every scenario exists.
+@Suite struct ForeignBugTableTests {
   struct Row {
     let number: Int
     let scenarios: [String]
@@ -46,14 +46,14 @@ import Testing
   }
 
   @Test func eachBugHasAScenarioThatExists() throws {
-    let table = try Tree.read("docs/internals/known-bugs.md")
+    let table = try Tree.read("docs/internals/deliberate-bugs.md")
     let rows = table.split(separator: "\n").compactMap { Row($0) }
     #expect(rows.map(\.number) == Array(1...28))
     let bugs = try Tree.read("Sources/6-Lab/Simulator/Bug.swift")
     for row in rows {
       #expect(!row.scenarios.isEmpty, "bug \(row.number) has no scenario")
       for scenario in row.scenarios {
-        if let complaint = KnownBugTableTests.complaint(about: scenario) {
+        if let complaint = ForeignBugTableTests.complaint(about: scenario) {
           Issue.record("bug \(row.number): \(complaint)")
         }
       }
@@ -62,8 +62,8 @@ import Testing
       }
     }
     let all = rows.flatMap(\.scenarios)
-    for script in try KnownBugTableTests.scripts() where !all.contains(script) {
-      Issue.record("docs/internals/known-bugs.md does not name \(script)")
+    for script in try ForeignBugTableTests.scripts() where !all.contains(script) {
+      Issue.record("docs/internals/deliberate-bugs.md does not name \(script)")
     }
   }
 
@@ -76,11 +76,11 @@ import Testing
   /// Tests the check itself.
   @Test(arguments: [
     "bug-29-not-there.txt", "words", "Tests/Nowhere.swift: f",
-    "Tests/TidyTests/KnownBugTableTests.swift: notThere",
-    "Tests/TidyTests/KnownBugTableTests.swift: complaint",
-    "Tests/TidyTests/KnownBugTableTests.swift: scripts",
+    "Tests/TidyTests/ForeignBugTableTests.swift: notThere",
+    "Tests/TidyTests/ForeignBugTableTests.swift: complaint",
+    "Tests/TidyTests/ForeignBugTableTests.swift: scripts",
   ])
   func reportsAMissingScenario(_ scenario: String) {
-    #expect(KnownBugTableTests.complaint(about: scenario) != nil)
+    #expect(ForeignBugTableTests.complaint(about: scenario) != nil)
   }
 }
