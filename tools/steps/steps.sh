@@ -66,7 +66,8 @@ step_setup() {
   ! has_slow_steps || flags=(--tests)
   ! is_selected hosts || ! is_root || flags+=(--emulator)
   ! is_selected languages || flags+=(--languages)
-  ! is_selected django || flags+=(--django)
+  # The kits from release 0.5.0 on have a Django application.
+  ! { is_selected django || [[ " ${selected[*]}" == *' kit-'* ]]; } || flags+=(--django)
   ! is_selected node || flags+=(--node)
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
@@ -304,6 +305,10 @@ for kit in "${kits[@]}"; do
 done
 step_kit() {
   local kit=Tests/ReleaseTests/$1 old
+  if [ -e "$kit/data/bucket.py" ]; then
+    WEED=$(cluster/package/conda-forge Tests/InteropTests/bucket/packages.txt)/seaweedfs/bin/weed
+    export WEED
+  fi
   tests own_network env CORRECTED=Tests/ReleaseTests/corrected PYTHON="$PWD/Tests/ReleaseTests/python" \
     "$kit/check" $bin
   is_upgraded_from "$1" || { echo "this sample tests the rolling upgrade of another kit"; return; }
