@@ -3,7 +3,7 @@ import StateMachine
 import Units
 
 /// Runs of every shape, which end in every way. A run that began before machine version 11 keeps the
-/// earlier rules (`FlowOptions.isWholeRun` is false), so each ending is recorded for both kinds.
+/// earlier rules (`FlowRules.upToVersion10`), so each ending is recorded for both kinds.
 extension Scripts {
   enum RunEnding: String, CaseIterable {
     case success, failure, cancellation, timeout, deletion
