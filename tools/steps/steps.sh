@@ -55,6 +55,14 @@ swift_tests() {
 
 python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
 
+# python_tests_in_turns TURNS SUITE...: like python_tests, but CI runs only one of TURNS groups of the suite's modules.
+# A step that was added for a change runs all of them.
+python_tests_in_turns() {
+  local turns=1
+  if [ "$short" = yes ] || is_among "$level" --slow --ci; then turns=$1; fi
+  python_tests --turns "$turns" "${@:2}"
+}
+
 # Preparation
 
 # Installs the libraries that the build needs. The step `setup` installs everything else during the build.
@@ -197,7 +205,7 @@ step_python() { python_tests grpc; }
 describe py-library slow clients "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
   "a silent leader, and the oldest and the newest grpcio"
 step_py_library() {
-  python_tests library
+  python_tests_in_turns 2 library
   [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions
 }
 
@@ -215,17 +223,17 @@ describe conformance slow clients "the Python, Node.js and Swift workers: reject
 step_conformance() { tests tools/conformance --bin $bin --library python node swift; }
 
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
-step_rest() { python_tests rest; }
+step_rest() { python_tests_in_turns 3 rest; }
 
 describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes" \
   "every mistake in a function, instead of a third"
-step_handlers() { python_tests handlers; }
+step_handlers() { python_tests_in_turns 3 handlers; }
 
 describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running" \
   "more shells, large results, memory limits and hidden processes"
 step_launchers() {
   is_root || { skip "the launcher tests need root"; return; }
-  python_tests launchers
+  python_tests_in_turns 3 launchers
   [ "$full" = no ] || python_tests launchers slow_commands
 }
 
@@ -233,7 +241,7 @@ describe bucket slow clients "logs in SeaweedFS: every reader, outages, a new le
 step_bucket() { python_tests bucket; }
 
 describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"
-step_notices() { python_tests notices; }
+step_notices() { python_tests_in_turns 2 notices; }
 
 describe console slow console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
   "forms, search, schedules, logs, bad input, axe, the estate's whole history, and screenshots in .build/screenshots"
@@ -244,7 +252,7 @@ step_console() {
   # These come last, because their estate keeps running jobs until the suite ends.
   cases+=(test_overview test_budget)
   [ "$full" = no ] || cases=()
-  python_tests console "${cases[@]}"
+  python_tests_in_turns 4 console "${cases[@]}"
 }
 
 describe alarms slow console "the rules and the dashboard, with promtool" \
