@@ -21,23 +21,24 @@ run_schedule() {
   alone swift-library
 
   # The short forms of these steps do not depend on time. Their full forms watch real nodes or make a release build.
-  if [ "$full" = no ]; then tolerant=alarms; else demanding='alarms cost'; fi
+  if [ "$full" = no ]; then tolerant='alarms cost'; else demanding='alarms cost'; fi
 
   # The steps that only compute get the CPU time that the others leave. A run without the slow steps has no such
   # time, and must also finish on a machine that is never idle.
-  local in_idle_time=start_in_idle_time waiting='unit-io scripts'
+  local waiting='unit-io scripts'
   if ! is_among "$level" --slow --ci --full; then
     side_by_side unit "$waiting"
-    in_idle_time=alone waiting=''
+    waiting=''
     alone simulator
   else
     start_in_idle_time 'unit simulator'
   fi
-  # The order keeps the expensive steps apart: fault injection, the browser and the emulator.
-  side_by_side "failpoints power-cuts processes console hosts $tolerant" \
-    'commands notices handlers python package rest fuzz' "$waiting django launchers bucket"
+  # These lanes take about equally long, and keep fault injection and the browser apart.
+  side_by_side 'failpoints power-cuts console' 'commands processes notices rest python fuzz' \
+    "$waiting handlers django launchers bucket"
+  # Each of these lanes needs a whole CPU, and the package's test limits the time until a first job runs.
+  side_by_side package "hosts $tolerant"
 
-  [ "$full" = yes ] || $in_idle_time cost
   for kit in "${kits[@]}"; do
     if [ -z "$first" ]; then first=kit-${kit##*/}; else others+=" kit-${kit##*/}"; fi
   done
