@@ -46,7 +46,7 @@ run_schedule() {
   # tests need the CPUs promptly, but leave them idle for most of the time.
   local libraries='conformance py-library node'
   if has_namespaces; then
-    side_by_side "$others" upgrade "$libraries"
+    side_by_side "${others% *}" upgrade "$libraries ${others##* }"
   else
     alone "$others upgrade $libraries"
   fi
