@@ -84,4 +84,16 @@ package struct StateMutations: OptionSet, Sendable {
   package static let cancelsCleanup = StateMutations(rawValue: 1 << 42)
   /// A requeue repeats completed work although only cleanup steps failed.
   package static let repeatsCompletedWork = StateMutations(rawValue: 1 << 43)
+  /// A step that runs another job leaves the run's host.
+  package static let spreadsJobSteps = StateMutations(rawValue: 1 << 44)
+  /// A sub-flow with a workspace uses that of the enclosing flow.
+  package static let sharesWorkspaces = StateMutations(rawValue: 1 << 45)
+  /// The order of the steps in their definition decides between two unordered outputs.
+  package static let ordersOutputsByFile = StateMutations(rawValue: 1 << 46)
+  /// A cleanup step counts as a need that has run, even if all the steps before it were skipped.
+  package static let runsAfterSkippedBranches = StateMutations(rawValue: 1 << 47)
+  /// A failure step is skipped if its work was interrupted instead of failing.
+  package static let skipsInterruptedRollbacks = StateMutations(rawValue: 1 << 48)
+  /// A requeue keeps a completed step although its inputs have changed.
+  package static let keepsStaleSteps = StateMutations(rawValue: 1 << 49)
 }

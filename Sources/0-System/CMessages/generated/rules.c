@@ -736,16 +736,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 1, 0},
+  {12, 0, 0, 1, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 102, 4, 1, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
+  {12, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 21, 3, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 104, 4, 1, 0},
   {6, 76, 4, 0, 0},
@@ -853,6 +858,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 116, 4, 1, 0},
   {65535, 0, 2, 0, 0},
@@ -924,6 +931,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 1, 0, 0},
   {10, 0, 0, 17, 0},
   {10, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1225,7 +1233,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 8, 0},
-  {65534, 0, 0, 0, 0},
+  {65535, 216, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1660,6 +1668,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 8, 0},
   {1, 0, 1, 8, 0},
@@ -1667,7 +1678,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {9, 10, 4, 32, 0},
   {1, 131, 4, 8, 0},
-  {9, 217, 4, 33, 0},
+  {9, 218, 4, 33, 0},
   {9, 25, 4, 33, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1693,7 +1704,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 0, 1, 40, 0},
-  {65535, 218, 4, 9, 0},
+  {65535, 219, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 6, 4, 8, 0},
@@ -1712,12 +1723,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 216, 4, 1, 0},
+  {65535, 217, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 216, 4, 0, 0},
+  {1, 217, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1772,7 +1783,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 227, 4, 0, 0},
+  {9, 228, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1782,10 +1793,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 227, 4, 1, 0},
+  {65535, 228, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 227, 4, 0, 0},
+  {9, 228, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1807,7 +1818,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 234, 4, 1, 0},
+  {65535, 235, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1836,7 +1847,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 239, 4, 1, 0},
+  {65535, 240, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1884,7 +1895,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 36, 3, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 244, 4, 1, 0},
+  {65535, 245, 4, 1, 0},
   {11, 37, 3, 0, 0},
   {11, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
@@ -1910,14 +1921,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 243, 4, 1, 0},
+  {65535, 244, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 216, 4, 1, 0},
+  {65535, 217, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 239, 4, 1, 0},
+  {65535, 240, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1933,7 +1944,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 246, 4, 1, 0},
+  {65535, 247, 4, 1, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 1, 0},
   {11, 0, 0, 0, 0},
@@ -1946,7 +1957,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 243, 4, 1, 0},
+  {65535, 244, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1988,7 +1999,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 40, 3, 0, 0},
-  {65535, 243, 4, 0, 0},
+  {65535, 244, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2001,7 +2012,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 261, 4, 1, 0},
+  {65535, 262, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2024,7 +2035,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {11, 266, 4, 1, 0},
+  {11, 267, 4, 1, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -2037,8 +2048,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 271, 4, 0, 0},
-  {1, 269, 4, 1, 0},
+  {1, 272, 4, 0, 0},
+  {1, 270, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -2075,7 +2086,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 275, 4, 1, 0},
+  {1, 276, 4, 1, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2102,7 +2113,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 272, 4, 1, 0},
+  {65535, 273, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2112,13 +2123,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 278, 4, 0, 0},
+  {65535, 279, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 272, 4, 2, 1},
-  {65535, 283, 4, 2, 1},
+  {65535, 273, 4, 2, 1},
   {65535, 284, 4, 2, 1},
+  {65535, 285, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2132,14 +2143,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 287, 4, 1, 0},
+  {65535, 288, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 288, 4, 2, 1},
   {65535, 289, 4, 2, 1},
+  {65535, 290, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2158,7 +2169,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 278, 4, 0, 0},
+  {9, 279, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -2202,7 +2213,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 291, 4, 0, 0},
+  {9, 292, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2212,10 +2223,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 291, 4, 1, 0},
+  {65535, 292, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 291, 4, 0, 0},
+  {9, 292, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2228,7 +2239,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 42, 3, 0, 0},
-  {9, 278, 4, 0, 0},
+  {9, 279, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2270,7 +2281,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 8, 0},
   {11, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 299, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2280,10 +2291,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 298, 4, 1, 0},
+  {65535, 299, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 299, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2303,7 +2314,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 272, 4, 0, 0},
+  {65535, 273, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2313,66 +2324,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 308, 4, 1, 0},
-  {65535, 283, 4, 0, 0},
+  {65535, 309, 4, 1, 0},
+  {65535, 284, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 313, 4, 2, 1},
   {65535, 314, 4, 2, 1},
   {65535, 315, 4, 2, 1},
   {65535, 316, 4, 2, 1},
+  {65535, 317, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 311, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 311, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 308, 4, 2, 1},
-  {65535, 318, 4, 2, 1},
-  {65535, 283, 4, 2, 1},
+  {65535, 309, 4, 2, 1},
+  {65535, 319, 4, 2, 1},
   {65535, 284, 4, 2, 1},
+  {65535, 285, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 311, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 311, 4, 1, 0},
+  {9, 312, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 311, 4, 1, 0},
+  {9, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 311, 4, 1, 0},
+  {9, 312, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 311, 4, 1, 0},
+  {9, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 311, 4, 1, 0},
+  {10, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 311, 4, 1, 0},
+  {10, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 311, 4, 1, 0},
+  {10, 312, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 311, 4, 1, 0},
+  {10, 312, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 272, 4, 0, 0},
+  {65535, 273, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2383,7 +2394,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 327, 4, 1, 0},
+  {65535, 328, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2415,7 +2426,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 131, 4, 8, 0},
   {65535, 0, 1, 8, 0},
-  {65535, 333, 4, 9, 0},
+  {65535, 334, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2423,8 +2434,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 334, 4, 0, 0},
   {65535, 335, 4, 0, 0},
+  {65535, 336, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2443,7 +2454,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 17, 0},
-  {11, 334, 4, 0, 0},
+  {11, 335, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2454,7 +2465,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 332, 4, 1, 0},
+  {65535, 333, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2472,7 +2483,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 332, 4, 0, 0},
+  {65535, 333, 4, 0, 0},
   {65535, 145, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2515,7 +2526,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 354, 4, 1, 0},
+  {6, 355, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2530,8 +2541,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 131, 4, 8, 0},
-  {6, 355, 4, 8, 0},
-  {6, 355, 4, 8, 0},
+  {6, 356, 4, 8, 0},
+  {6, 356, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2542,7 +2553,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 348, 4, 1, 0},
+  {9, 349, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2558,12 +2569,23 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 2, 2},
+  {12, 0, 1, 2, 3},
+  {12, 0, 1, 2, 4},
+  {12, 0, 1, 2, 5},
+  {12, 0, 1, 2, 6},
+  {12, 0, 1, 2, 7},
+  {12, 45, 3, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 45, 3, 0, 0},
+  {10, 46, 3, 0, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 2, 0, 0},
@@ -2579,14 +2601,20 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 0, 17, 0},
   {11, 0, 0, 0, 0},
+  {12, 0, 1, 2, 2},
+  {12, 0, 1, 2, 3},
+  {12, 0, 1, 2, 4},
+  {12, 47, 3, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 0, 17, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 46, 3, 0, 0},
+  {65535, 48, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 347, 4, 0, 0},
+  {65535, 348, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2600,7 +2628,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 349, 4, 1, 0},
+  {65535, 350, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2617,7 +2645,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 347, 4, 0, 0},
+  {1, 348, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2629,7 +2657,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 347, 4, 1, 0},
+  {65535, 348, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2643,7 +2671,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 362, 4, 1, 0},
+  {65535, 363, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2653,11 +2681,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 363, 4, 1, 0},
+  {65535, 364, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 355, 4, 0, 0},
-  {65535, 355, 4, 0, 0},
+  {65535, 356, 4, 0, 0},
+  {65535, 356, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2681,7 +2709,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 366, 4, 1, 0},
+  {65535, 367, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2692,7 +2720,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 347, 4, 0, 0},
+  {1, 348, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2703,7 +2731,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 47, 3, 0, 0},
+  {1, 49, 3, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2727,7 +2755,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 347, 4, 1, 0},
+  {1, 348, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2742,21 +2770,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 375, 4, 1, 0},
+  {1, 376, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 48, 3, 0, 0},
+  {1, 50, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 347, 4, 0, 0},
-  {1, 347, 4, 0, 0},
+  {1, 348, 4, 0, 0},
+  {1, 348, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 379, 4, 2, 1},
   {65535, 380, 4, 2, 1},
+  {65535, 381, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2768,7 +2796,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 378, 4, 1, 0},
+  {65535, 379, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2786,7 +2814,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 49, 3, 0, 0},
+  {65535, 51, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2813,7 +2841,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 386, 4, 0, 0},
+  {1, 387, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2828,15 +2856,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 50, 3, 0, 0},
+  {1, 52, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 393, 4, 1, 0},
   {1, 394, 4, 1, 0},
   {1, 395, 4, 1, 0},
-  {9, 396, 4, 1, 0},
+  {1, 396, 4, 1, 0},
+  {9, 397, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2844,9 +2872,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 397, 4, 1, 0},
+  {3, 398, 4, 1, 0},
   {3, 131, 4, 8, 0},
-  {3, 401, 4, 9, 0},
+  {3, 402, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2876,7 +2904,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {10, 51, 3, 0, 0},
+  {10, 53, 3, 0, 0},
   {10, 0, 2, 0, 0},
   {10, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2891,12 +2919,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 399, 4, 0, 0},
+  {9, 400, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 392, 4, 0, 0},
-  {1, 401, 4, 1, 0},
+  {1, 393, 4, 0, 0},
+  {1, 402, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -2916,7 +2944,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 392, 4, 1, 0},
+  {65535, 393, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2940,8 +2968,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 411, 4, 1, 0},
-  {65535, 392, 4, 0, 0},
+  {65535, 412, 4, 1, 0},
+  {65535, 393, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3005,7 +3033,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 52, 3, 0, 0},
+  {9, 54, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
@@ -3049,7 +3077,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 53, 3, 0, 0},
+  {65535, 55, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3058,7 +3086,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 127, 4, 0, 0},
-  {11, 416, 4, 0, 0},
+  {11, 417, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3070,12 +3098,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 413, 4, 0, 0},
+  {9, 414, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 414, 4, 0, 0},
+  {9, 415, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3083,10 +3111,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 414, 4, 1, 0},
+  {65535, 415, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 414, 4, 0, 0},
+  {9, 415, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3101,7 +3129,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 415, 4, 1, 0},
+  {65535, 416, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3152,14 +3180,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 431, 4, 1, 0},
+  {65535, 432, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {11, 432, 4, 0, 0},
+  {11, 433, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3167,7 +3195,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 432, 4, 1, 0},
+  {65535, 433, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3193,7 +3221,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 440, 4, 0, 0},
+  {9, 441, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3203,10 +3231,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 440, 4, 1, 0},
+  {65535, 441, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 440, 4, 0, 0},
+  {9, 441, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3219,8 +3247,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 450, 4, 1, 0},
   {65535, 451, 4, 1, 0},
+  {65535, 452, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3244,7 +3272,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 456, 4, 1, 0},
+  {9, 457, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3295,7 +3323,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {11, 458, 4, 0, 0},
+  {11, 459, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3303,7 +3331,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 457, 4, 0, 0},
+  {1, 458, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3311,7 +3339,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 457, 4, 1, 0},
+  {65535, 458, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -4050,16 +4078,21 @@ const char *const carillon_field_names[] = {
   "validate_only",
   "from_step",
   "fingerprints",
+  "done_steps",
+  "note",
   NULL,
   "parts",
   "omitted_parts",
   "fingerprint",
+  "approvals",
   NULL,
   "path",
   "runs",
   "reason",
   "cause",
   "repeats_work",
+  "runs_on_failure",
+  "condition",
   NULL,
   "items",
   "operation",
@@ -4167,6 +4200,8 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "outputs",
+  "treated_as_done",
+  "done_note",
   NULL,
   "nodes",
   "next_page_token",
@@ -4238,6 +4273,7 @@ const char *const carillon_field_names[] = {
   "priority",
   "labels",
   "validate_only",
+  "edition",
   NULL,
   "execution",
   NULL,
@@ -4539,7 +4575,7 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "collect_outputs",
-  NULL,
+  "inherited_values",
   NULL,
   NULL,
   NULL,
@@ -4973,6 +5009,9 @@ const char *const carillon_field_names[] = {
   "deadline",
   "note",
   "undo",
+  NULL,
+  "schema",
+  "values",
   NULL,
   "name",
   "id",
@@ -5872,6 +5911,17 @@ const char *const carillon_field_names[] = {
   "reuse",
   "workspace",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  "edition",
+  "stop_on_error",
+  "may_move",
+  "inherit_values",
+  "strict_outputs",
+  "repeat_on_change",
+  "cleanup_scope",
+  NULL,
   "name",
   "job",
   "needs",
@@ -5893,6 +5943,12 @@ const char *const carillon_field_names[] = {
   "launcher",
   "launcher_options",
   "retry_delay",
+  "spread",
+  "share_workspace",
+  "repeat_on_change",
+  "retry_scope",
+  "undoes_all",
+  "inputs",
   NULL,
   "version",
   "create_time",
@@ -6730,369 +6786,370 @@ const carillon_message_rule carillon_message_rules[] = {
   {711, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
   {716, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
   {722, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {725, 9, 11, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {734, 4, 11, 0, 0}, /* carillon.v1.RequeuePlan */
-  {738, 6, 11, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {744, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {749, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {757, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {760, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {765, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {774, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {782, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {790, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {796, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {803, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {806, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {808, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {815, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {820, 31, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {851, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {854, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {859, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {862, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {864, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {867, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {874, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {879, 31, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {910, 12, 10, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {922, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {924, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {930, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {938, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {999, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1003, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1009, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1012, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1014, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1020, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1025, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1030, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1034, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1039, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1041, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1046, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1050, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1055, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1060, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1063, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1072, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1079, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1084, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1089, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1094, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1103, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1109, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1112, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1133, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1136, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1138, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1143, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1146, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1151, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1155, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1159, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1164, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1181, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1187, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1238, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1243, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1248, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1251, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1254, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1267, 92, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1359, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1380, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1385, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1388, 31, 11, 0, 0}, /* carillon.v1.Complete */
-  {1419, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1450, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1454, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1463, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1475, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1477, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1481, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1487, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
-  {1500, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1502, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1505, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1508, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1516, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1522, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1527, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1529, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1540, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1543, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1547, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1549, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1551, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1555, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1559, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1565, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1569, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1573, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1575, 4, 11, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1579, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1582, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1586, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1589, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1593, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1596, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1600, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1602, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1608, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1614, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1640, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1645, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1650, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1652, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1657, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1695, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1698, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1702, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1704, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1709, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1714, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1719, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1724, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1726, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1730, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1735, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1769, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1772, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1774, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1779, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1782, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1787, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1791, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1800, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1804, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1807, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1809, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1816, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1826, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1829, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1833, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1836, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1886, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1891, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1895, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1902, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1943, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1943, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1947, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {1950, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {1958, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1967, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1971, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1976, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1984, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1988, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1990, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1994, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1996, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2000, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2006, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2008, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2011, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2016, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2024, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2030, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2034, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2037, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2041, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2041, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2047, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2069, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2072, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2075, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2080, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2082, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2084, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2090, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2099, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2107, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2113, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2117, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2122, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2125, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2129, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2132, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2139, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2144, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2152, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2161, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2199, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2202, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2204, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2209, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2212, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2217, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2221, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2267, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2270, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2272, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2277, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2280, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2285, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2289, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2293, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2295, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2300, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2306, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2310, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2313, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2316, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2322, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2324, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2326, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2328, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2333, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2338, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2342, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2346, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2349, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2355, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2357, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2360, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2362, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2366, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2369, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2374, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2380, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2383, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2387, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2391, 32, 65535, 0, 0}, /* carillon.v1.Host */
-  {2423, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2429, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
-  {2434, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2438, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2444, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2447, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2451, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2456, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2458, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2464, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2466, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2469, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2475, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2477, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2479, 76, 65535, 0, 0}, /* carillon.v1.Job */
-  {2555, 22, 11, 0, 0}, /* carillon.v1.FlowStep */
-  {2577, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2593, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2597, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2600, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2603, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2608, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2611, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2614, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2617, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2619, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2626, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2631, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2640, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2645, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2670, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2675, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2678, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2681, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2689, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2694, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2699, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2704, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2707, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2712, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2724, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2739, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2741, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2747, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2752, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2755, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2759, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2773, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2778, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2781, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2789, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2793, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2795, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2798, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2804, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2810, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2812, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2814, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2817, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2822, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2845, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2853, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2860, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2864, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2877, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2882, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2890, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2892, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2897, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2906, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2908, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2913, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2917, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2920, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2925, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2930, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2934, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2937, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2940, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2947, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2954, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2995, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3026, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3057, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3067, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3067, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3072, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3075, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3077, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3080, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3083, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3088, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3092, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3098, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3101, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3104, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3106, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3108, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3110, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3124, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3144, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3149, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3152, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3156, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3159, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3164, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3167, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3169, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3190, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3193, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3195, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3200, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3203, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3208, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3212, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3214, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3216, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3220, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3224, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3229, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3232, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3236, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3241, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3243, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3247, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3294, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3300, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3300, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3308, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {725, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {736, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {741, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {749, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {754, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {762, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {765, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {770, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {779, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {787, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {795, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {801, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {808, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {811, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {813, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {820, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {825, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {858, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {861, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {866, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {869, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {871, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {874, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {881, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {886, 31, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {917, 13, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {930, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {932, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {938, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {946, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1007, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1011, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1017, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1020, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1022, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1028, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1033, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1038, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1042, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1047, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1049, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1054, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1058, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1063, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1068, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1071, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1080, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1087, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1092, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1097, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1102, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1111, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1117, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1120, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1141, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1144, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1146, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1151, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1154, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1159, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1163, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1167, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1172, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1189, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1195, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1246, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1251, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1256, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1259, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1262, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1275, 92, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1367, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1388, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1393, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1396, 31, 11, 0, 0}, /* carillon.v1.Complete */
+  {1427, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1458, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1462, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1471, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1483, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1485, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1489, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1495, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
+  {1508, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1510, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1513, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1516, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1524, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1530, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1535, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1537, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1548, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1551, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1555, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1557, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1559, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1563, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1567, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1573, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1577, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1581, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1583, 4, 11, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1587, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1590, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1594, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1597, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1601, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1604, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1608, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1610, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1616, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1622, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1648, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1653, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1658, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1660, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1665, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1668, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1706, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1709, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1713, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1715, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1720, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1725, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1730, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1735, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1737, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1741, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1746, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1780, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1783, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1785, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1790, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1793, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1798, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1802, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1811, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1815, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1818, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1820, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1827, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1837, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1840, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1844, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1847, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1897, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1902, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1906, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1913, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1954, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1954, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1958, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {1961, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {1969, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1978, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1982, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1987, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1995, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1999, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2001, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2005, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2007, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2011, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2017, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2019, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2022, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2027, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2035, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2041, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2045, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2048, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2052, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2052, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2058, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2080, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2083, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2086, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2091, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2093, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2095, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2101, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2110, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2118, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2124, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2128, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2133, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2136, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2140, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2143, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2150, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2155, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2163, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2172, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2210, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2213, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2215, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2220, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2223, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2228, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2232, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2278, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2281, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2283, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2288, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2291, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2296, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2300, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2304, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2306, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2311, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2317, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2321, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2324, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2327, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2333, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2335, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2337, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2339, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2344, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2349, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2353, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2357, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2360, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2366, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2368, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2371, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2373, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2377, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2380, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2385, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2391, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2394, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2398, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2402, 32, 65535, 0, 0}, /* carillon.v1.Host */
+  {2434, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2440, 5, 11, 0, 0}, /* carillon.v1.HostConnection */
+  {2445, 4, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2449, 6, 11, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2455, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2458, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2462, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2467, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2469, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2475, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2477, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2480, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2486, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2488, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2490, 87, 65535, 0, 0}, /* carillon.v1.Job */
+  {2577, 28, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2605, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2621, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2625, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2628, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2631, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2636, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2639, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2642, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2645, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2647, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2654, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2659, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2668, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2673, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2698, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2703, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2706, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2709, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2717, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2722, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2727, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2732, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2735, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2740, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2752, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2767, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2769, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2775, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2780, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2783, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2787, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2801, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2806, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2809, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2817, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2821, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2823, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2826, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2832, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2838, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2840, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2842, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2845, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2850, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2873, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2881, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2888, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2892, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2905, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2910, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2918, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2920, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2925, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2934, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2936, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2941, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2945, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2948, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2953, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2958, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2962, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2965, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2968, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2975, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2982, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3023, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3054, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3085, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3095, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3095, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3100, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3103, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3105, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3108, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3111, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3116, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3120, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3126, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3129, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3132, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3134, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3136, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3138, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3152, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3172, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3177, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3180, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3184, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3187, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3192, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3195, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3197, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3218, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3221, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3223, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3228, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3231, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3236, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3240, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3242, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3244, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3248, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3252, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3257, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3260, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3264, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3269, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3271, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3275, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3322, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3328, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3328, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3333, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3336, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7363,6 +7420,12 @@ const uint16_t carillon_value_rules[] = {
   11,
   11,
   11,
+  12,
+  12,
+  12,
+  12,
+  12,
+  12,
   0,
   65535,
   65535,
@@ -7490,9 +7553,15 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
+  12,
+  12,
+  0,
   10,
   10,
   10,
+  0,
+  12,
+  12,
   0,
   65535,
   65535,
@@ -7804,6 +7873,12 @@ const char *const carillon_value_names[] = {
   "WORKSPACE_GONE",
   "PAYLOAD_CHANGED",
   "ALL_COMPLETED",
+  "TREATED_AS_DONE",
+  "INPUTS_MAY_CHANGE",
+  "KEPT_WITH_OLD_INPUTS",
+  "KEPT_DESPITE_EDIT",
+  "HOST_GONE",
+  "CLEANS_UP_FIRST",
   "STREAM_UNSPECIFIED",
   "STDOUT",
   "STDERR",
@@ -7930,10 +8005,16 @@ const char *const carillon_value_names[] = {
   "SILENT",
   "UNREACHABLE",
   "NO_WORKER",
+  "CLEANUP_SCOPE_UNSPECIFIED",
+  "RUN",
+  "NEEDS",
   "WHEN_UNSPECIFIED",
   "SUCCESS",
   "FAILURE",
   "ALWAYS",
+  "RETRY_SCOPE_UNSPECIFIED",
+  "FLOW",
+  "COMMANDS",
   "CAUSE_UNSPECIFIED",
   "CREATED",
   "UPDATED",
@@ -7999,39 +8080,41 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {232, 9}, /* carillon.v1.Attempt.Outcome */
   {241, 5}, /* carillon.v1.ApprovalState.Decision */
   {246, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {253, 14}, /* carillon.v1.RequeuePlan.Reason */
-  {267, 4}, /* carillon.v1.LogLine.Stream */
-  {271, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {277, 7}, /* carillon.v1.Schedule.Overlap */
-  {284, 4}, /* carillon.v1.Schedule.CatchUp */
-  {288, 8}, /* carillon.v1.Interval.Unit */
-  {296, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {300, 12}, /* carillon.v1.Skip.Reason */
-  {312, 5}, /* carillon.v1.Hold.Scope */
-  {317, 3}, /* carillon.v1.LogChunk.Compression */
-  {320, 3}, /* carillon.v1.CrashReport.Evidence */
-  {323, 6}, /* carillon.v1.Worker.State */
-  {329, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {334, 8}, /* carillon.v1.ClusterMember.Role */
-  {342, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {346, 4}, /* carillon.v1.ClusterMember.Transport */
-  {350, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {356, 6}, /* carillon.v1.CertificateTerm.Use */
-  {362, 10}, /* carillon.v1.Alert.Kind */
-  {372, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {376, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {380, 4}, /* carillon.v1.Consumer.Mode */
-  {384, 3}, /* carillon.v1.Host.State */
-  {387, 6}, /* carillon.v1.Host.AwayReason */
-  {393, 4}, /* carillon.v1.FlowStep.When */
-  {397, 8}, /* carillon.v1.JobRevision.Cause */
-  {405, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {409, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {414, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {418, 3}, /* carillon.v1.Module.State */
-  {421, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {428, 3}, /* carillon.v1.NoticeChannel.Format */
-  {431, 7}, /* carillon.v1.JobNotice.State */
+  {253, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {273, 4}, /* carillon.v1.LogLine.Stream */
+  {277, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {283, 7}, /* carillon.v1.Schedule.Overlap */
+  {290, 4}, /* carillon.v1.Schedule.CatchUp */
+  {294, 8}, /* carillon.v1.Interval.Unit */
+  {302, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {306, 12}, /* carillon.v1.Skip.Reason */
+  {318, 5}, /* carillon.v1.Hold.Scope */
+  {323, 3}, /* carillon.v1.LogChunk.Compression */
+  {326, 3}, /* carillon.v1.CrashReport.Evidence */
+  {329, 6}, /* carillon.v1.Worker.State */
+  {335, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {340, 8}, /* carillon.v1.ClusterMember.Role */
+  {348, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {352, 4}, /* carillon.v1.ClusterMember.Transport */
+  {356, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {362, 6}, /* carillon.v1.CertificateTerm.Use */
+  {368, 10}, /* carillon.v1.Alert.Kind */
+  {378, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {382, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {386, 4}, /* carillon.v1.Consumer.Mode */
+  {390, 3}, /* carillon.v1.Host.State */
+  {393, 6}, /* carillon.v1.Host.AwayReason */
+  {399, 3}, /* carillon.v1.Job.CleanupScope */
+  {402, 4}, /* carillon.v1.FlowStep.When */
+  {406, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {409, 8}, /* carillon.v1.JobRevision.Cause */
+  {417, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {421, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {426, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {430, 3}, /* carillon.v1.Module.State */
+  {433, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {440, 3}, /* carillon.v1.NoticeChannel.Format */
+  {443, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8060,49 +8143,49 @@ const char *const carillon_field_deprecations[] = {
   [635] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
   [715] = "Executions have no versions, and their IDs are never reused. Omit this field.",
   [724] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [785] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [982] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [989] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [991] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1261] = "Send all requests that have no result again. None is applied twice.",
-  [1264] = "Use the results of log chunks to limit the rate of logs.",
-  [1297] = "Use the member `event` of the listener's payload.",
-  [1515] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1625] = "A session does not belong to any node.",
-  [1629] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1631] = "Use `create_time` and the `worker.*` events.",
-  [1634] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1659] = "Queues have no IDs. Use `name`.",
-  [1669] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1676] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1842] = "Use `address`, which also serves clients.",
-  [1859] = "Use `log_bytes` for the size of the log.",
-  [1860] = "Use Diagnose, which compares the clocks.",
-  [1862] = "Use the node's metrics.",
-  [1863] = "Use the node's metrics.",
-  [1864] = "Use the node's metrics.",
-  [1865] = "Use `log_bytes` for the size of the log.",
-  [1904] = "A cluster has no name. Use its ID in `cluster`.",
-  [2045] = "Use the time of the event `zones.updated`.",
-  [2066] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2835] = "Use `Job.isolation`.",
-  [2840] = "Use `Job.labels`.",
-  [2848] = "Use `Job.description`.",
-  [3254] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3255] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3256] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3257] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3271] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3276] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3277] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3278] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3280] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3281] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3282] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3283] = "Use `retention`.",
-  [3284] = "Use `retention`.",
-  [3288] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3311] = NULL,
+  [790] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [990] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [997] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [999] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1269] = "Send all requests that have no result again. None is applied twice.",
+  [1272] = "Use the results of log chunks to limit the rate of logs.",
+  [1305] = "Use the member `event` of the listener's payload.",
+  [1523] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1633] = "A session does not belong to any node.",
+  [1637] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1639] = "Use `create_time` and the `worker.*` events.",
+  [1642] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1670] = "Queues have no IDs. Use `name`.",
+  [1680] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1687] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1853] = "Use `address`, which also serves clients.",
+  [1870] = "Use `log_bytes` for the size of the log.",
+  [1871] = "Use Diagnose, which compares the clocks.",
+  [1873] = "Use the node's metrics.",
+  [1874] = "Use the node's metrics.",
+  [1875] = "Use the node's metrics.",
+  [1876] = "Use `log_bytes` for the size of the log.",
+  [1915] = "A cluster has no name. Use its ID in `cluster`.",
+  [2056] = "Use the time of the event `zones.updated`.",
+  [2077] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2863] = "Use `Job.isolation`.",
+  [2868] = "Use `Job.labels`.",
+  [2876] = "Use `Job.description`.",
+  [3282] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3283] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3284] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3285] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3299] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3304] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3305] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3306] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3308] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3309] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3310] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3311] = "Use `retention`.",
+  [3312] = "Use `retention`.",
+  [3316] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3339] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -8110,9 +8193,9 @@ const char *const carillon_value_deprecations[] = {
   [173] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
   [174] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
   [203] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [319] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [327] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [328] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [339] = "A node that is not a member is not listed.",
-  [438] = NULL,
+  [325] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [333] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [334] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [345] = "A node that is not a member is not listed.",
+  [450] = NULL,
 };

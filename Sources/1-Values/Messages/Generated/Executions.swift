@@ -1398,8 +1398,13 @@ public struct RequeueExecutionsRequest: WireMessage {
   /// plan of every selected flow is among them. It also fails if a selected execution has been requeued
   /// since the dry run. They require a selection by ID.
   public var fingerprints: [String] = []
+  /// Up to 100 failed steps that the new run treats as done, written like `from_step`. `STEP/#2` names one
+  /// item, and `HOST/STEP` the step of one host. They require `note`, and a selection by ID.
+  public var doneSteps: [String] = []
+  /// Why the steps in `done_steps` count as done. The new run and the audit log show it.
+  public var note: String = ""
 
-  public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false, fromStep: String = "", fingerprints: [String] = []) {
+  public init(selection: Selection? = nil, keepDefinition: Bool = false, failedOnly: Bool = false, payload: Bytes = [], contentType: String = "", validateOnly: Bool = false, fromStep: String = "", fingerprints: [String] = [], doneSteps: [String] = [], note: String = "") {
     self.selection = selection
     self.keepDefinition = keepDefinition
     self.failedOnly = failedOnly
@@ -1408,6 +1413,8 @@ public struct RequeueExecutionsRequest: WireMessage {
     self.validateOnly = validateOnly
     self.fromStep = fromStep
     self.fingerprints = fingerprints
+    self.doneSteps = doneSteps
+    self.note = note
   }
 
   public init() {}
@@ -1444,6 +1451,18 @@ public struct RequeuePlan: WireMessage {
     case payloadChanged
     /// The whole flow runs again, because it had completed without a failure.
     case allCompleted
+    /// The step failed, but `done_steps` names it, so it does not run.
+    case treatedAsDone
+    /// The step has completed, and runs again only if the repeated step `cause` changes its inputs.
+    case inputsMayChange
+    /// The step is kept, although the repeated step `cause` may change its inputs.
+    case keptWithOldInputs
+    /// The step is kept, although its command has been edited since it ran.
+    case keptDespiteEdit
+    /// The step ran on a host that the run can no longer use.
+    case hostGone
+    /// The cleanup step failed, and runs again before any work is repeated.
+    case cleansUpFirst
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1463,6 +1482,12 @@ public struct RequeuePlan: WireMessage {
       case 11: self = .workspaceGone
       case 12: self = .payloadChanged
       case 13: self = .allCompleted
+      case 14: self = .treatedAsDone
+      case 15: self = .inputsMayChange
+      case 16: self = .keptWithOldInputs
+      case 17: self = .keptDespiteEdit
+      case 18: self = .hostGone
+      case 19: self = .cleansUpFirst
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1483,6 +1508,12 @@ public struct RequeuePlan: WireMessage {
       case .workspaceGone: 11
       case .payloadChanged: 12
       case .allCompleted: 13
+      case .treatedAsDone: 14
+      case .inputsMayChange: 15
+      case .keptWithOldInputs: 16
+      case .keptDespiteEdit: 17
+      case .hostGone: 18
+      case .cleansUpFirst: 19
       case .unrecognized(let value): value
       }
     }
@@ -1503,11 +1534,17 @@ public struct RequeuePlan: WireMessage {
       case .workspaceGone: "WORKSPACE_GONE"
       case .payloadChanged: "PAYLOAD_CHANGED"
       case .allCompleted: "ALL_COMPLETED"
+      case .treatedAsDone: "TREATED_AS_DONE"
+      case .inputsMayChange: "INPUTS_MAY_CHANGE"
+      case .keptWithOldInputs: "KEPT_WITH_OLD_INPUTS"
+      case .keptDespiteEdit: "KEPT_DESPITE_EDIT"
+      case .hostGone: "HOST_GONE"
+      case .cleansUpFirst: "CLEANS_UP_FIRST"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .kept, .stillSkipped, .unfinished, .notRun, .requested, .follows, .undone, .possiblyUndone, .changed, .listNeeded, .workspaceGone, .payloadChanged, .allCompleted]
+    public static let allCases: [Self] = [.unspecified, .kept, .stillSkipped, .unfinished, .notRun, .requested, .follows, .undone, .possiblyUndone, .changed, .listNeeded, .workspaceGone, .payloadChanged, .allCompleted, .treatedAsDone, .inputsMayChange, .keptWithOldInputs, .keptDespiteEdit, .hostGone, .cleansUpFirst]
   }
 
   /// A step, a host, an item or a child.
@@ -1523,13 +1560,19 @@ public struct RequeuePlan: WireMessage {
     public var cause: String = ""
     /// Whether running the part repeats work that had completed. It is not set for cleanup steps.
     public var repeatsWork: Bool = false
+    /// Whether the part is a step that runs only if the new run does not complete.
+    public var runsOnFailure: Bool = false
+    /// The condition under which the step runs, if it has one.
+    public var condition: String = ""
 
-    public init(path: String = "", runs: Bool = false, reason: RequeuePlan.Reason = .unspecified, cause: String = "", repeatsWork: Bool = false) {
+    public init(path: String = "", runs: Bool = false, reason: RequeuePlan.Reason = .unspecified, cause: String = "", repeatsWork: Bool = false, runsOnFailure: Bool = false, condition: String = "") {
       self.path = path
       self.runs = runs
       self.reason = reason
       self.cause = cause
       self.repeatsWork = repeatsWork
+      self.runsOnFailure = runsOnFailure
+      self.condition = condition
     }
 
     public init() {}
@@ -1543,11 +1586,15 @@ public struct RequeuePlan: WireMessage {
   public var omittedParts: UInt32 = 0
   /// Identifies the execution, its latest requeue, and the parts that run, including omitted ones.
   public var fingerprint: String = ""
+  /// The paths of up to 100 kept steps whose approval came before work that is repeated. If there are any,
+  /// the new run waits for approval under the rules of their jobs.
+  public var approvals: [String] = []
 
-  public init(parts: [RequeuePlan.Part] = [], omittedParts: UInt32 = 0, fingerprint: String = "") {
+  public init(parts: [RequeuePlan.Part] = [], omittedParts: UInt32 = 0, fingerprint: String = "", approvals: [String] = []) {
     self.parts = parts
     self.omittedParts = omittedParts
     self.fingerprint = fingerprint
+    self.approvals = approvals
   }
 
   public init() {}
@@ -1943,8 +1990,12 @@ public struct FlowNode: WireMessage {
   public var canary: Bool = false
   /// The values that the step wrote to `$CARILLON_OUTPUT`.
   public var outputs: [Label] = []
+  /// Whether the node failed, and an operator has treated it as done. Its execution shows the failure.
+  public var treatedAsDone: Bool = false
+  /// Who treated the node as done, and the beginning of their note.
+  public var doneNote: String = ""
 
-  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false, runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, itemNumber: UInt32 = 0, label: String = "", canary: Bool = false, outputs: [Label] = []) {
+  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false, runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, itemNumber: UInt32 = 0, label: String = "", canary: Bool = false, outputs: [Label] = [], treatedAsDone: Bool = false, doneNote: String = "") {
     self.execution = execution
     self.parent = parent
     self.depth = depth
@@ -1963,6 +2014,8 @@ public struct FlowNode: WireMessage {
     self.label = label
     self.canary = canary
     self.outputs = outputs
+    self.treatedAsDone = treatedAsDone
+    self.doneNote = doneNote
   }
 
   public init() {}
@@ -2184,8 +2237,10 @@ public struct RunCommandRequest: WireMessage {
   public var labels: [Label] = []
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// The edition whose defaults the command uses: 2027, or 0 for none.
+  public var edition: UInt32 = 0
 
-  public init(command: String = "", placement: Placement? = nil, target: Target? = nil, user: String = "", directory: String = "", environment: [Label] = [], timeout: TimeSpan? = nil, queue: String = "", priority: UInt32 = 0, labels: [Label] = [], validateOnly: Bool = false) {
+  public init(command: String = "", placement: Placement? = nil, target: Target? = nil, user: String = "", directory: String = "", environment: [Label] = [], timeout: TimeSpan? = nil, queue: String = "", priority: UInt32 = 0, labels: [Label] = [], validateOnly: Bool = false, edition: UInt32 = 0) {
     self.command = command
     self.placement = placement
     self.target = target
@@ -2197,6 +2252,7 @@ public struct RunCommandRequest: WireMessage {
     self.priority = priority
     self.labels = labels
     self.validateOnly = validateOnly
+    self.edition = edition
   }
 
   public init() {}
@@ -3964,6 +4020,10 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_fingerprints > 0 {
       self.fingerprints = try unsafe Reading.texts(c.pointee.n_fingerprints, c.pointee.fingerprints, "fingerprints")
     }
+    if unsafe c.pointee.n_done_steps > 0 {
+      self.doneSteps = try unsafe Reading.texts(c.pointee.n_done_steps, c.pointee.done_steps, "done_steps")
+    }
+    if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }
 
   @inline(never)
@@ -3988,6 +4048,13 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_fingerprints = fingerprints.count
       unsafe c.pointee.fingerprints = Writing.all(fingerprints)
     }
+    if !doneSteps.isEmpty {
+      unsafe c.pointee.n_done_steps = doneSteps.count
+      unsafe c.pointee.done_steps = Writing.all(doneSteps)
+    }
+    if !note.isEmpty {
+      unsafe c.pointee.note = Writing.bytes(note)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4000,6 +4067,8 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
     writer.field("validateOnly", validateOnly)
     writer.field("fromStep", fromStep)
     writer.field("fingerprints", fingerprints)
+    writer.field("doneSteps", doneSteps)
+    writer.field("note", note)
     writer.endObject()
   }
 }
@@ -4030,6 +4099,9 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
     }
     self.omittedParts = unsafe c.pointee.omitted_parts
     if unsafe c.pointee.fingerprint.len > 0 { self.fingerprint = try unsafe Reading.text(c.pointee.fingerprint, "fingerprint") }
+    if unsafe c.pointee.n_approvals > 0 {
+      self.approvals = try unsafe Reading.texts(c.pointee.n_approvals, c.pointee.approvals, "approvals")
+    }
   }
 
   @inline(never)
@@ -4043,6 +4115,10 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
     if !fingerprint.isEmpty {
       unsafe c.pointee.fingerprint = Writing.bytes(fingerprint)
     }
+    if !approvals.isEmpty {
+      unsafe c.pointee.n_approvals = approvals.count
+      unsafe c.pointee.approvals = Writing.all(approvals)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4050,6 +4126,7 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
     writer.field("parts", parts)
     writer.field("omittedParts", omittedParts)
     writer.field("fingerprint", fingerprint)
+    writer.field("approvals", approvals)
     writer.endObject()
   }
 }
@@ -4080,6 +4157,8 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
     self.reason = RequeuePlan.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
     if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
     self.repeatsWork = unsafe c.pointee.repeats_work != 0
+    self.runsOnFailure = unsafe c.pointee.runs_on_failure != 0
+    if unsafe c.pointee.condition.len > 0 { self.condition = try unsafe Reading.text(c.pointee.condition, "condition") }
   }
 
   @inline(never)
@@ -4094,6 +4173,10 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
       unsafe c.pointee.cause = Writing.bytes(cause)
     }
     unsafe c.pointee.repeats_work = repeatsWork ? 1 : 0
+    unsafe c.pointee.runs_on_failure = runsOnFailure ? 1 : 0
+    if !condition.isEmpty {
+      unsafe c.pointee.condition = Writing.bytes(condition)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4103,6 +4186,8 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
     writer.field("reason", reason)
     writer.field("cause", cause)
     writer.field("repeatsWork", repeatsWork)
+    writer.field("runsOnFailure", runsOnFailure)
+    writer.field("condition", condition)
     writer.endObject()
   }
 }
@@ -4895,6 +4980,8 @@ extension FlowNode: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_outputs > 0 {
       self.outputs = try unsafe Reading.labels(c.pointee.n_outputs, "outputs") { place in unsafe (c.pointee.outputs[place]?.pointee.key, c.pointee.outputs[place]?.pointee.value) }
     }
+    self.treatedAsDone = unsafe c.pointee.treated_as_done != 0
+    if unsafe c.pointee.done_note.len > 0 { self.doneNote = try unsafe Reading.text(c.pointee.done_note, "done_note") }
   }
 
   @inline(never)
@@ -4938,6 +5025,10 @@ extension FlowNode: @unsafe ProtobufCBacked {
         unsafe entry.pointee.value = value
       }
     }
+    unsafe c.pointee.treated_as_done = treatedAsDone ? 1 : 0
+    if !doneNote.isEmpty {
+      unsafe c.pointee.done_note = Writing.bytes(doneNote)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4960,6 +5051,8 @@ extension FlowNode: @unsafe ProtobufCBacked {
     writer.field("label", label)
     writer.field("canary", canary)
     writer.field("outputs", labels: outputs)
+    writer.field("treatedAsDone", treatedAsDone)
+    writer.field("doneNote", doneNote)
     writer.endObject()
   }
 }
@@ -5483,6 +5576,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
       self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
     }
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    self.edition = unsafe c.pointee.edition
   }
 
   @inline(never)
@@ -5527,6 +5621,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
       }
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    unsafe c.pointee.edition = edition
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -5542,6 +5637,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
     writer.field("priority", priority)
     writer.field("labels", labels: labels)
     writer.field("validateOnly", validateOnly)
+    writer.field("edition", edition)
     writer.endObject()
   }
 }

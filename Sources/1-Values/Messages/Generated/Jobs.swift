@@ -11,6 +11,47 @@ public import Units
 /// newest version. Neither exception applies once a run is fixed, which happens when it is approved or
 /// when its first step, host or child can start.
 public struct Job: WireMessage {
+  /// What a step with `when: failure` belongs to.
+  public enum CleanupScope: WireEnum {
+    case unspecified
+    /// The step belongs to the run. If it undoes work, it waits for the run's outcome. A step that needs it
+    /// depends on the steps before it.
+    case run
+    /// The step handles only the steps before it. A step that needs nothing else is skipped with it.
+    case needs
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .run
+      case 2: self = .needs
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .run: 1
+      case .needs: 2
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "CLEANUP_SCOPE_UNSPECIFIED"
+      case .run: "RUN"
+      case .needs: "NEEDS"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .run, .needs]
+  }
+
   /// The job's name: letters, digits, dots, dashes and underscores. Required.
   public var name: String = ""
   /// Output only. The unique ID of the job.
@@ -182,12 +223,19 @@ public struct Job: WireMessage {
   /// A process serves one version of the job with one set of secrets, one attempt at a time. It ends
   /// after an attempt that fails or is stopped, and after a minute without an attempt.
   public var reuse: Bool = false
-  /// Give each run a directory that its command steps and their items share. The run then stays on one
-  /// host.
+  /// Give each run a directory that the steps on its host share. The run then never moves.
   ///
-  /// The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job shares it if that job
+  /// The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job
   /// also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
   public var workspace: Bool = false
+  public var edition: UInt32?
+  public var stopOnError: Bool?
+  public var mayMove: Bool?
+  public var inheritValues: Bool?
+  public var strictOutputs: Bool?
+  public var repeatOnChange: Bool?
+  /// What a step with `when: failure` belongs to. Default: `run` in edition 2027.
+  public var cleanupScope: Job.CleanupScope = .unspecified
   /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?
   /// Output only. When the job last ran.
@@ -236,7 +284,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -286,6 +334,13 @@ public struct Job: WireMessage {
     self.launcherOptions = launcherOptions
     self.reuse = reuse
     self.workspace = workspace
+    self.edition = edition
+    self.stopOnError = stopOnError
+    self.mayMove = mayMove
+    self.inheritValues = inheritValues
+    self.strictOutputs = strictOutputs
+    self.repeatOnChange = repeatOnChange
+    self.cleanupScope = cleanupScope
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -320,7 +375,7 @@ public struct FlowStep: WireMessage {
     case unspecified
     /// Run if all the steps in `needs` have succeeded. This is the default.
     case success
-    /// Run only if a step that this one depends on, directly or indirectly, has failed.
+    /// Run only if the work before this step has started, and has failed or was interrupted.
     case failure
     /// Run whatever the outcome, even if the run is cancelled after it has begun.
     case always
@@ -360,6 +415,46 @@ public struct FlowStep: WireMessage {
     public static let allCases: [Self] = [.unspecified, .success, .failure, .always]
   }
 
+  /// What the `retries` of a step that runs a flow apply to.
+  public enum RetryScope: WireEnum {
+    case unspecified
+    /// The flow as a whole, which continues as it would after a requeue.
+    case flow
+    /// Each command step of the flow.
+    case commands
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .flow
+      case 2: self = .commands
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .flow: 1
+      case .commands: 2
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "RETRY_SCOPE_UNSPECIFIED"
+      case .flow: "FLOW"
+      case .commands: "COMMANDS"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .flow, .commands]
+  }
+
   /// The name of the step, which must be unique within the job.
   public var name: String = ""
   /// The name of the job to run. The default is the name of the step, unless the step has a `command`.
@@ -378,6 +473,7 @@ public struct FlowStep: WireMessage {
   public var allowFailure: Bool = false
   /// A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for
   /// a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step.
+  /// `/outputs/STEP/NAME` selects an output that is a JSON list or has one item on each line.
   public var forEach: String = ""
   /// A label selector for the workers that run this step. It replaces the flow's placement. In a flow that
   /// runs host by host, the step then runs on such a worker on behalf of the current host.
@@ -387,8 +483,8 @@ public struct FlowStep: WireMessage {
   public var retries: UInt32?
   /// The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
   public var parallel: UInt32 = 0
-  /// The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. By
-  /// default, a requeue assumes that a cleanup step undoes every step that it depends on.
+  /// The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. Edition
+  /// 2027 requires this field, `undoes_nothing` or `undoes_all`. Without an edition, `undoes_all` is implied.
   public var undoes: [String] = []
   /// If true, this cleanup step undoes no work, for example because it only sends a message.
   public var undoesNothing: Bool = false
@@ -408,8 +504,18 @@ public struct FlowStep: WireMessage {
   public var launcherOptions: [Label] = []
   /// The delay before the step's first retry. The default is the delay of the job that the step runs.
   public var retryDelay: TimeSpan?
+  public var spread: Bool?
+  public var shareWorkspace: Bool?
+  public var repeatOnChange: Bool?
+  /// What `retries` apply to if the step runs a flow. In edition 2027, the default is FLOW.
+  public var retryScope: FlowStep.RetryScope = .unspecified
+  /// If true, this cleanup step undoes the work of every step that it depends on.
+  public var undoesAll: Bool = false
+  /// Up to 64 values that the step receives under these names, as parameters or else as variables. Each
+  /// comes from `outputs.STEP.NAME`, `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
+  public var inputs: [Label] = []
 
-  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0, undoes: [String] = [], undoesNothing: Bool = false, condition: String = "", secrets: [SecretReference] = [], user: String = "", environment: [Label] = [], launcher: String = "", launcherOptions: [Label] = [], retryDelay: TimeSpan? = nil) {
+  public init(name: String = "", job: String = "", needs: [String] = [], payload: Bytes = [], command: String = "", when: FlowStep.When = .unspecified, allowFailure: Bool = false, forEach: String = "", on: String = "", timeout: TimeSpan? = nil, retries: UInt32? = nil, parallel: UInt32 = 0, undoes: [String] = [], undoesNothing: Bool = false, condition: String = "", secrets: [SecretReference] = [], user: String = "", environment: [Label] = [], launcher: String = "", launcherOptions: [Label] = [], retryDelay: TimeSpan? = nil, spread: Bool? = nil, shareWorkspace: Bool? = nil, repeatOnChange: Bool? = nil, retryScope: FlowStep.RetryScope = .unspecified, undoesAll: Bool = false, inputs: [Label] = []) {
     self.name = name
     self.job = job
     self.needs = needs
@@ -431,6 +537,12 @@ public struct FlowStep: WireMessage {
     self.launcher = launcher
     self.launcherOptions = launcherOptions
     self.retryDelay = retryDelay
+    self.spread = spread
+    self.shareWorkspace = shareWorkspace
+    self.repeatOnChange = repeatOnChange
+    self.retryScope = retryScope
+    self.undoesAll = undoesAll
+    self.inputs = inputs
   }
 
   public init() {}
@@ -1250,7 +1362,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1368,6 +1480,25 @@ extension Job: @unsafe ProtobufCBacked {
     }
     self.reuse = unsafe c.pointee.reuse != 0
     self.workspace = unsafe c.pointee.workspace != 0
+    if unsafe c.pointee.edition_presence_case.rawValue == 80 {
+      self.edition = unsafe c.pointee.edition
+    }
+    if unsafe c.pointee.stop_on_error_presence_case.rawValue == 81 {
+      self.stopOnError = unsafe c.pointee.stop_on_error != 0
+    }
+    if unsafe c.pointee.may_move_presence_case.rawValue == 82 {
+      self.mayMove = unsafe c.pointee.may_move != 0
+    }
+    if unsafe c.pointee.inherit_values_presence_case.rawValue == 83 {
+      self.inheritValues = unsafe c.pointee.inherit_values != 0
+    }
+    if unsafe c.pointee.strict_outputs_presence_case.rawValue == 84 {
+      self.strictOutputs = unsafe c.pointee.strict_outputs != 0
+    }
+    if unsafe c.pointee.repeat_on_change_presence_case.rawValue == 85 {
+      self.repeatOnChange = unsafe c.pointee.repeat_on_change != 0
+    }
+    self.cleanupScope = Job.CleanupScope(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.cleanup_scope.rawValue))
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -1570,6 +1701,31 @@ extension Job: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.reuse = reuse ? 1 : 0
     unsafe c.pointee.workspace = workspace ? 1 : 0
+    if let edition {
+      unsafe c.pointee.edition_presence_case = .init(rawValue: 80)
+      unsafe c.pointee.edition = edition
+    }
+    if let stopOnError {
+      unsafe c.pointee.stop_on_error_presence_case = .init(rawValue: 81)
+      unsafe c.pointee.stop_on_error = stopOnError ? 1 : 0
+    }
+    if let mayMove {
+      unsafe c.pointee.may_move_presence_case = .init(rawValue: 82)
+      unsafe c.pointee.may_move = mayMove ? 1 : 0
+    }
+    if let inheritValues {
+      unsafe c.pointee.inherit_values_presence_case = .init(rawValue: 83)
+      unsafe c.pointee.inherit_values = inheritValues ? 1 : 0
+    }
+    if let strictOutputs {
+      unsafe c.pointee.strict_outputs_presence_case = .init(rawValue: 84)
+      unsafe c.pointee.strict_outputs = strictOutputs ? 1 : 0
+    }
+    if let repeatOnChange {
+      unsafe c.pointee.repeat_on_change_presence_case = .init(rawValue: 85)
+      unsafe c.pointee.repeat_on_change = repeatOnChange ? 1 : 0
+    }
+    unsafe c.pointee.cleanup_scope = .init(rawValue: .init(truncatingIfNeeded: cleanupScope.rawValue))
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -1679,6 +1835,13 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("launcherOptions", labels: launcherOptions)
     writer.field("reuse", reuse)
     writer.field("workspace", workspace)
+    if let edition { writer.present("edition", edition) }
+    if let stopOnError { writer.present("stopOnError", stopOnError) }
+    if let mayMove { writer.present("mayMove", mayMove) }
+    if let inheritValues { writer.present("inheritValues", inheritValues) }
+    if let strictOutputs { writer.present("strictOutputs", strictOutputs) }
+    if let repeatOnChange { writer.present("repeatOnChange", repeatOnChange) }
+    writer.field("cleanupScope", cleanupScope)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -1703,7 +1866,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -1754,6 +1917,20 @@ extension FlowStep: @unsafe ProtobufCBacked {
       self.launcherOptions = try unsafe Reading.labels(c.pointee.n_launcher_options, "launcher_options") { place in unsafe (c.pointee.launcher_options[place]?.pointee.key, c.pointee.launcher_options[place]?.pointee.value) }
     }
     if unsafe c.pointee.retry_delay != nil { self.retryDelay = try unsafe Reading.timeout(c.pointee.retry_delay, "retry_delay") }
+    if unsafe c.pointee.spread_presence_case.rawValue == 22 {
+      self.spread = unsafe c.pointee.spread != 0
+    }
+    if unsafe c.pointee.share_workspace_presence_case.rawValue == 23 {
+      self.shareWorkspace = unsafe c.pointee.share_workspace != 0
+    }
+    if unsafe c.pointee.repeat_on_change_presence_case.rawValue == 24 {
+      self.repeatOnChange = unsafe c.pointee.repeat_on_change != 0
+    }
+    self.retryScope = FlowStep.RetryScope(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.retry_scope.rawValue))
+    self.undoesAll = unsafe c.pointee.undoes_all != 0
+    if unsafe c.pointee.n_inputs > 0 {
+      self.inputs = try unsafe Reading.labels(c.pointee.n_inputs, "inputs") { place in unsafe (c.pointee.inputs[place]?.pointee.key, c.pointee.inputs[place]?.pointee.value) }
+    }
   }
 
   @inline(never)
@@ -1828,6 +2005,28 @@ extension FlowStep: @unsafe ProtobufCBacked {
     if let retryDelay {
       unsafe c.pointee.retry_delay = Writing.timeout(retryDelay)
     }
+    if let spread {
+      unsafe c.pointee.spread_presence_case = .init(rawValue: 22)
+      unsafe c.pointee.spread = spread ? 1 : 0
+    }
+    if let shareWorkspace {
+      unsafe c.pointee.share_workspace_presence_case = .init(rawValue: 23)
+      unsafe c.pointee.share_workspace = shareWorkspace ? 1 : 0
+    }
+    if let repeatOnChange {
+      unsafe c.pointee.repeat_on_change_presence_case = .init(rawValue: 24)
+      unsafe c.pointee.repeat_on_change = repeatOnChange ? 1 : 0
+    }
+    unsafe c.pointee.retry_scope = .init(rawValue: .init(truncatingIfNeeded: retryScope.rawValue))
+    unsafe c.pointee.undoes_all = undoesAll ? 1 : 0
+    if !inputs.isEmpty {
+      unsafe c.pointee.n_inputs = inputs.count
+      unsafe c.pointee.inputs = Writing.labels(inputs, Carillon__V1__FlowStep__InputsEntry.self) { entry, key, value in
+        unsafe carillon__v1__flow_step__inputs_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1853,6 +2052,12 @@ extension FlowStep: @unsafe ProtobufCBacked {
     writer.field("launcher", launcher)
     writer.field("launcherOptions", labels: launcherOptions)
     writer.field("retryDelay", retryDelay)
+    if let spread { writer.present("spread", spread) }
+    if let shareWorkspace { writer.present("shareWorkspace", shareWorkspace) }
+    if let repeatOnChange { writer.present("repeatOnChange", repeatOnChange) }
+    writer.field("retryScope", retryScope)
+    writer.field("undoesAll", undoesAll)
+    writer.field("inputs", labels: inputs)
     writer.endObject()
   }
 }
@@ -1860,7 +2065,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension JobRevision: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobRevision
   public static var typeName: String { "carillon.v1.JobRevision" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_revision()
   }
@@ -1952,7 +2157,7 @@ extension JobRevision: @unsafe ProtobufCBacked {
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsRequest
   public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
   }
@@ -1999,7 +2204,7 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
 extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsResponse
   public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
   }
@@ -2046,7 +2251,7 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobVersionRequest
   public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
   }
@@ -2088,7 +2293,7 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
 extension RollbackJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackJobRequest
   public static var typeName: String { "carillon.v1.RollbackJobRequest" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
   }
@@ -2136,7 +2341,7 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -2180,7 +2385,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -2224,7 +2429,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -2268,7 +2473,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -2307,7 +2512,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -2372,7 +2577,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -2434,7 +2639,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -2502,7 +2707,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -2562,7 +2767,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(363) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -2717,7 +2922,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(364) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -2769,7 +2974,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(365) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -2813,7 +3018,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(366) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -2862,7 +3067,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(367) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -2925,7 +3130,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(368) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -2977,7 +3182,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension RenameJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RenameJobRequest
   public static var typeName: String { "carillon.v1.RenameJobRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rename_job_request()
   }
@@ -3027,7 +3232,7 @@ extension RenameJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -3075,7 +3280,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -3117,7 +3322,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -3167,7 +3372,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3259,7 +3464,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3347,7 +3552,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(374) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3389,7 +3594,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(375) }
+  public static var rules: MessageRules { MessageRules(376) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

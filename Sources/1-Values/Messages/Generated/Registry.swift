@@ -240,6 +240,7 @@ public enum Registry {
     HostConnection.self,
     Incident.self,
     IndexedLabel.self,
+    InheritedValues.self,
     Interval.self,
     Isolation.self,
     Issuer.self,

@@ -178,11 +178,14 @@ public struct Launch: WireMessage {
   /// Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature
   /// `outputs` reads them from the file `$CARILLON_OUTPUT`.
   public var collectOutputs: Bool = false
+  /// The parameters of the enclosing flows that the attempt receives in `environment`. The worker fails the
+  /// attempt unless the values satisfy their schemas.
+  public var inheritedValues: [InheritedValues] = []
   /// The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it
   /// is empty, the worker chooses one.
   public var launchId: String = ""
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], idempotencyKey: String = "", reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false, launchId: String = "") {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], idempotencyKey: String = "", reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false, inheritedValues: [InheritedValues] = [], launchId: String = "") {
     self.command = command
     self.shell = shell
     self.input = input
@@ -203,6 +206,7 @@ public struct Launch: WireMessage {
     self.flowParameterSchemas = flowParameterSchemas
     self.workspace = workspace
     self.collectOutputs = collectOutputs
+    self.inheritedValues = inheritedValues
     self.launchId = launchId
     self.sharedWorkspaceBox = sharedWorkspace.map { Box($0) }
   }
@@ -1698,6 +1702,21 @@ public struct DrainWorkerRequest: WireMessage {
   public init() {}
 }
 
+/// The values that a step inherits from the parameters of one flow.
+public struct InheritedValues: WireMessage {
+  /// A JSON Schema for `values`.
+  public var schema: Bytes = []
+  /// A JSON object with the values.
+  public var values: Bytes = []
+
+  public init(schema: Bytes = [], values: Bytes = []) {
+    self.schema = schema
+    self.values = values
+  }
+
+  public init() {}
+}
+
 
 extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
@@ -2050,6 +2069,9 @@ extension Launch: @unsafe ProtobufCBacked {
       self.sharedWorkspace = try unsafe Reading.message(c.pointee.shared_workspace, "shared_workspace")
     }
     self.collectOutputs = unsafe c.pointee.collect_outputs != 0
+    if unsafe c.pointee.n_inherited_values > 0 {
+      self.inheritedValues = try unsafe Reading.messages(c.pointee.n_inherited_values, c.pointee.inherited_values, "inherited_values")
+    }
     if unsafe c.pointee.launch_id.len > 0 { self.launchId = try unsafe Reading.text(c.pointee.launch_id, "launch_id") }
   }
 
@@ -2120,6 +2142,10 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.shared_workspace = Writing.message(sharedWorkspace)
     }
     unsafe c.pointee.collect_outputs = collectOutputs ? 1 : 0
+    if !inheritedValues.isEmpty {
+      unsafe c.pointee.n_inherited_values = inheritedValues.count
+      unsafe c.pointee.inherited_values = Writing.messages(inheritedValues)
+    }
     if !launchId.isEmpty {
       unsafe c.pointee.launch_id = Writing.bytes(launchId)
     }
@@ -2148,6 +2174,7 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("workspace", workspace)
     writer.field("sharedWorkspace", sharedWorkspace)
     writer.field("collectOutputs", collectOutputs)
+    writer.field("inheritedValues", inheritedValues)
     writer.field("launchId", launchId)
     writer.endObject()
   }
@@ -5341,6 +5368,50 @@ extension DrainWorkerRequest: @unsafe ProtobufCBacked {
     writer.field("deadline", deadline)
     writer.field("note", note)
     writer.field("undo", undo)
+    writer.endObject()
+  }
+}
+
+extension InheritedValues: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__InheritedValues
+  public static var typeName: String { "carillon.v1.InheritedValues" }
+  public static var rules: MessageRules { MessageRules(216) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__inherited_values()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.schema.len > 0 { self.schema = unsafe Reading.bytes(c.pointee.schema) }
+    if unsafe c.pointee.values.len > 0 { self.values = unsafe Reading.bytes(c.pointee.values) }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__inherited_values__init(c)
+    if !schema.isEmpty {
+      unsafe c.pointee.schema = Writing.bytes(schema)
+    }
+    if !values.isEmpty {
+      unsafe c.pointee.values = Writing.bytes(values)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("schema", json: schema, contentType: "")
+    writer.field("values", json: values, contentType: "")
     writer.endObject()
   }
 }

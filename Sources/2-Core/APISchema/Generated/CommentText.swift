@@ -982,6 +982,7 @@ extension Comments {
     carillon.v1.FlowNode.away Whether the host has no worker that could run the execution.
     carillon.v1.FlowNode.canary Whether the node is a host in the canary wave.
     carillon.v1.FlowNode.depth The level of the node below the requested execution.
+    carillon.v1.FlowNode.done_note Who treated the node as done, and the beginning of their note.
     carillon.v1.FlowNode.execution The execution, without its payload, result and attempts. A step or host that has not started has no ID and is BLOCKED.
     carillon.v1.FlowNode.host The name of the host, if the node is the run on one host.
     carillon.v1.FlowNode.item_number The position of the item in its list, counting from 1, if the node is an item of a step with `for_each`.
@@ -995,13 +996,15 @@ extension Comments {
     carillon.v1.FlowNode.runs_on_failure Whether the node is a step that runs only after a failure.
     carillon.v1.FlowNode.skipped Whether the node did not run, because the flow ended or its condition was not met. Its execution then has no ID and is CANCELLED. Its end reason is CONDITION_NOT_MET if the step's `condition` was false, and BRANCH_SKIPPED if conditions skipped the steps that it needs.
     carillon.v1.FlowNode.step The name of the step, if the node is one.
+    carillon.v1.FlowNode.treated_as_done Whether the node failed, and an operator has treated it as done. Its execution shows the failure.
     carillon.v1.FlowNode.wave The number of the host's wave, counting from 1. It is 0 if `kept` is set.
     carillon.v1.FlowStep One step of a flow, which runs a command or another job.
     carillon.v1.FlowStep.allow_failure If true, a failure of this step counts as a success for the flow and for the steps that need it.
     carillon.v1.FlowStep.command A shell command line or a script, to run instead of another job. It uses the settings of the job that defines the step, such as its user, environment, secrets and placement.
     carillon.v1.FlowStep.condition A filter of at most 1 KiB over `params.NAME`, `payload.PATH`, `results.STEP.PATH`, `outputs.STEP.NAME` and `backfill`. If it does not match when the step is ready, the step is skipped.
     carillon.v1.FlowStep.environment Environment variables for the step's command. They are added to the job's, and take precedence.
-    carillon.v1.FlowStep.for_each A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step.
+    carillon.v1.FlowStep.for_each A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step. `/outputs/STEP/NAME` selects an output that is a JSON list or has one item on each line.
+    carillon.v1.FlowStep.inputs Up to 64 values that the step receives under these names, as parameters or else as variables. Each comes from `outputs.STEP.NAME`, `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
     carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step, unless the step has a `command`.
     carillon.v1.FlowStep.launcher The launcher that runs the step's command. It replaces the job's launcher and all its options.
     carillon.v1.FlowStep.launcher_options The options of the step's launcher. If the step uses the job's launcher, they are added to the job's options, and take precedence.
@@ -1010,11 +1013,16 @@ extension Comments {
     carillon.v1.FlowStep.on A label selector for the workers that run this step. It replaces the flow's placement. In a flow that runs host by host, the step then runs on such a worker on behalf of the current host.
     carillon.v1.FlowStep.parallel The maximum number of the items of `for_each` that run at the same time. 0 means no limit.
     carillon.v1.FlowStep.payload The step's payload, as JSON of at most 16 KiB. The default is the payload of the flow.
+    carillon.v1.FlowStep.repeat_on_change Whether a requeue repeats this step if its inputs then differ. The default is the job's setting.
     carillon.v1.FlowStep.retries The number of retries. The default is the number of the job that the step runs.
     carillon.v1.FlowStep.retry_delay The delay before the step's first retry. The default is the delay of the job that the step runs.
+    carillon.v1.FlowStep.retry_scope What `retries` apply to if the step runs a flow. In edition 2027, the default is FLOW.
     carillon.v1.FlowStep.secrets Secrets that only this step's command receives, in addition to those of the job.
+    carillon.v1.FlowStep.share_workspace Whether the step's job uses the run's workspace, if both jobs have `workspace`. The step then stays on the run's host. In edition 2027, the default is false for a job with steps.
+    carillon.v1.FlowStep.spread If true, the step and its items leave the run's host, and run on any host that the flow's placement selects. In edition 2027, the default is false, unless the step's job chooses its own workers.
     carillon.v1.FlowStep.timeout The time limit for each attempt of the step. The default is the limit of the job that the step runs.
-    carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. By default, a requeue assumes that a cleanup step undoes every step that it depends on.
+    carillon.v1.FlowStep.undoes The earlier steps whose work this cleanup step undoes, so that a requeue has to repeat them. Edition 2027 requires this field, `undoes_nothing` or `undoes_all`. Without an edition, `undoes_all` is implied.
+    carillon.v1.FlowStep.undoes_all If true, this cleanup step undoes the work of every step that it depends on.
     carillon.v1.FlowStep.undoes_nothing If true, this cleanup step undoes no work, for example because it only sends a message.
     carillon.v1.FlowStep.user The user that the step's command runs as. The default is the job's user.
     carillon.v1.FlowStep.when The outcomes under which the step runs. A step that runs on FAILURE or ALWAYS and has no `needs` waits for the flow's other steps.
@@ -1194,6 +1202,9 @@ extension Comments {
     carillon.v1.IndexedLabel An execution label that is indexed for fast searches.
     carillon.v1.IndexedLabel.key The label's key.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901) into the payload. A string, number or boolean at that location becomes the label's value, unless the request sets the label itself.
+    carillon.v1.InheritedValues The values that a step inherits from the parameters of one flow.
+    carillon.v1.InheritedValues.schema A JSON Schema for `values`.
+    carillon.v1.InheritedValues.values A JSON object with the values.
     carillon.v1.Interval A fixed interval between scheduled runs.
     carillon.v1.Interval.anchor_time The time from which the intervals are counted. The default is the schedule's start time, or else its creation time.
     carillon.v1.Interval.every The length of the interval, as a number of units.
@@ -1229,6 +1240,7 @@ extension Comments {
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
     carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
+    carillon.v1.Job.cleanup_scope What a step with `when: failure` belongs to. Default: `run` in edition 2027.
     carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
     carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
     carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
@@ -1239,6 +1251,7 @@ extension Comments {
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
     carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.
+    carillon.v1.Job.edition The edition whose defaults the job uses: 2027, or 0 for none. Default: none.	A change to a job that omits this field keeps the job's edition.
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
@@ -1248,6 +1261,7 @@ extension Comments {
     carillon.v1.Job.id Output only. The unique ID of the job.
     carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	If a job has this field and was created disabled, you can still run the job manually to try it out. Its scheduled runs are skipped.
     carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
+    carillon.v1.Job.inherit_values Give every step the run's parameters and then the outputs before it, which override them. Otherwise a parameter hides an output, and another job gets only its own parameters. Default: true in edition 2027.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
     carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
     carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
@@ -1261,6 +1275,7 @@ extension Comments {
     carillon.v1.Job.launcher_options The launcher's options, such as `image=reports:3` for `podman` or `host=db1` for `ssh`.
     carillon.v1.Job.logs How much log output each attempt keeps.
     carillon.v1.Job.masking What is masked in the job's logs, in addition to its secrets.
+    carillon.v1.Job.may_move Let a run continue on another host if its host is away for ten seconds. Otherwise the run waits five minutes, and then fails. Default: false in edition 2027.
     carillon.v1.Job.module The module whose files the job runs, by name or ID.	The job uses each new version of the module, does not run while the module is disabled, and is deleted when the module is deleted.
     carillon.v1.Job.name The job's name: letters, digits, dots, dashes and underscores. Required.
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
@@ -1273,6 +1288,7 @@ extension Comments {
     carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
     carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
     carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
+    carillon.v1.Job.repeat_on_change Make a requeue repeat a completed step if its inputs then differ. Default: true in edition 2027.
     carillon.v1.Job.resources Resource limits for each attempt.
     carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.
     carillon.v1.Job.retry When a failed attempt is retried.
@@ -1282,6 +1298,8 @@ extension Comments {
     carillon.v1.Job.secrets The secrets that the job receives.
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
     carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.	If the job also runs on several hosts, all of its steps run on each host.
+    carillon.v1.Job.stop_on_error Stop a command of several lines at the first line that fails, like `set -e`. Default: true in edition 2027.
+    carillon.v1.Job.strict_outputs Fail a step if it would receive two unordered outputs of one name, or uses an output or a part of a result that was not written. Default: true in edition 2027.
     carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
     carillon.v1.Job.target How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one.
     carillon.v1.Job.timeouts Time limits for attempts and executions.
@@ -1293,7 +1311,7 @@ extension Comments {
     carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
     carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
-    carillon.v1.Job.workspace Give each run a directory that its command steps and their items share. The run then stays on one host.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job shares it if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
+    carillon.v1.Job.workspace Give each run a directory that the steps on its host share. The run then never moves.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
     carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
     carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     carillon.v1.JobHealth The health of a job. If the job has several problems, this message describes the most urgent one.
@@ -1408,6 +1426,7 @@ extension Comments {
     carillon.v1.Launch.collect_outputs Whether the execution is a step that can report `AttemptReport.outputs`. A worker with the feature `outputs` reads them from the file `$CARILLON_OUTPUT`.
     carillon.v1.Launch.flow_parameter_schemas The payload schemas, as JSON, of the flows with parameters that passed their payload on to this job. The payload must satisfy them too.
     carillon.v1.Launch.idempotency_key The launcher's idempotency key, if the execution belongs to a scheduled run. A restored cluster that repeats the run sends the same key. If it is empty, the worker derives a key from the execution.
+    carillon.v1.Launch.inherited_values The parameters of the enclosing flows that the attempt receives in `environment`. The worker fails the attempt unless the values satisfy their schemas.
     carillon.v1.Launch.job_id The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
     carillon.v1.Launch.launch_id The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it is empty, the worker chooses one.
     carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
@@ -2144,10 +2163,12 @@ extension Comments {
     carillon.v1.RequeueDeadLettersRequest.selection The dead letters to deliver again. `ids` may hold event IDs or offsets.
     carillon.v1.RequeueDeadLettersRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.RequeueExecutionsRequest.content_type The media type of `payload`. The default is `application/json`.
+    carillon.v1.RequeueExecutionsRequest.done_steps Up to 100 failed steps that the new run treats as done, written like `from_step`. `STEP/#2` names one item, and `HOST/STEP` the step of one host. They require `note`, and a selection by ID.
     carillon.v1.RequeueExecutionsRequest.failed_only If true, only executions that ended as FAILED, TIMEOUT or EXPIRED are requeued, and flows that completed although a part failed.
     carillon.v1.RequeueExecutionsRequest.fingerprints The `fingerprint` of each plan that a dry run returned. If any are given, the call fails unless the plan of every selected flow is among them. It also fails if a selected execution has been requeued since the dry run. They require a selection by ID.
     carillon.v1.RequeueExecutionsRequest.from_step A step that runs again even if it completed, together with the steps that follow it. A step of a nested flow is written as `OUTER/INNER`. It requires a selection by ID.
     carillon.v1.RequeueExecutionsRequest.keep_definition If true, each new execution uses the job definition and bundle of the original, instead of the newest ones.
+    carillon.v1.RequeueExecutionsRequest.note Why the steps in `done_steps` count as done. The new run and the audit log show it.
     carillon.v1.RequeueExecutionsRequest.payload A payload that replaces the original one.
     carillon.v1.RequeueExecutionsRequest.selection The executions to run again. If both IDs and a filter are given, only the IDs that match the filter are requeued.
     carillon.v1.RequeueExecutionsRequest.validate_only If true, the request is checked but nothing is changed.
@@ -2166,10 +2187,13 @@ extension Comments {
     carillon.v1.RequeuePlan The parts of a flow that a requeue runs, and the parts that it keeps.
     carillon.v1.RequeuePlan.Part A step, a host, an item or a child.
     carillon.v1.RequeuePlan.Part.cause The name of the step that `reason` refers to, if there is one.
+    carillon.v1.RequeuePlan.Part.condition The condition under which the step runs, if it has one.
     carillon.v1.RequeuePlan.Part.path The names that lead to the part, such as `web1/restart`. Items and children are numbered, as in `resize/#2`. The name `*` stands for hosts that are selected when their turn comes.
     carillon.v1.RequeuePlan.Part.reason Why the part runs or is kept.
     carillon.v1.RequeuePlan.Part.repeats_work Whether running the part repeats work that had completed. It is not set for cleanup steps.
     carillon.v1.RequeuePlan.Part.runs Whether the part runs. A step is still subject to its `when` and its condition.
+    carillon.v1.RequeuePlan.Part.runs_on_failure Whether the part is a step that runs only if the new run does not complete.
+    carillon.v1.RequeuePlan.approvals The paths of up to 100 kept steps whose approval came before work that is repeated. If there are any, the new run waits for approval under the rules of their jobs.
     carillon.v1.RequeuePlan.fingerprint Identifies the execution, its latest requeue, and the parts that run, including omitted ones.
     carillon.v1.RequeuePlan.omitted_parts The number of parts that are omitted because a response lists at most 1,000. Kept parts are omitted first, and parts that repeat work last.
     carillon.v1.RequeuePlan.parts The parts, each followed by its own parts. Those are omitted if the part is kept, or if it runs from its beginning.
@@ -2237,6 +2261,7 @@ extension Comments {
     carillon.v1.RunCommandRequest A request to run a one-off command.
     carillon.v1.RunCommandRequest.command The shell command line or script to run. Required.
     carillon.v1.RunCommandRequest.directory The absolute path of the working directory. The default is the user's home.
+    carillon.v1.RunCommandRequest.edition The edition whose defaults the command uses: 2027, or 0 for none.
     carillon.v1.RunCommandRequest.environment Environment variables for the command.
     carillon.v1.RunCommandRequest.labels Labels for finding the execution in lists.
     carillon.v1.RunCommandRequest.placement The workers that may run the command.

@@ -368,6 +368,17 @@ public struct VersionRule: Sendable {
   public static let clusterCountsWholeRuns = VersionRule(since: .v11)
   /// A change to a job's keys warns about the live executions, which keep their old keys.
   public static let keyChangesWarn = VersionRule(since: .v11)
+
+  // MARK: Version 12
+
+  /// A new run follows the six rules of flows, and a requeue is planned by them. See `FlowRules`.
+  public static let sixFlowRules = VersionRule(since: .v12)
+  /// A job has an edition, which a change keeps unless it names another one.
+  public static let editions = VersionRule(since: .v12)
+  /// A manifest accepts the keys of a job file, and a job of any origin can be a listener.
+  public static let oneDefinitionLanguage = VersionRule(since: .v12)
+  /// A backfill waits for its runs, and counts those that fail.
+  public static let backfillsReportRuns = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -106,6 +106,13 @@ extension FormRow<Job> {
     case "launcher_options": labels(for: info, \.launcherOptions)
     case "reuse": checkbox(for: info, \.reuse)
     case "workspace": checkbox(for: info, \.workspace)
+    case "edition": optionalNumber(for: info, \.edition)
+    case "stop_on_error": optionalCheckbox(for: info, \.stopOnError)
+    case "may_move": optionalCheckbox(for: info, \.mayMove)
+    case "inherit_values": optionalCheckbox(for: info, \.inheritValues)
+    case "strict_outputs": optionalCheckbox(for: info, \.strictOutputs)
+    case "repeat_on_change": optionalCheckbox(for: info, \.repeatOnChange)
+    case "cleanup_scope": choice(for: info, \.cleanupScope)
     default: nil
     }
   }

@@ -1600,6 +1600,8 @@ class RequeueExecutionsRequest(_Message):
     validate_only: _b.bool
     from_step: _b.str
     fingerprints: _containers.RepeatedScalarFieldContainer[_b.str]
+    done_steps: _containers.RepeatedScalarFieldContainer[_b.str]
+    note: _b.str
     def __init__(_self, *,
         selection: _api.Selection | _b.dict[_b.str, _t.Any] | None = ...,
         keep_definition: _b.bool | None = ...,
@@ -1609,6 +1611,8 @@ class RequeueExecutionsRequest(_Message):
         validate_only: _b.bool | None = ...,
         from_step: _b.str | None = ...,
         fingerprints: _t.Iterable[_b.str] | None = ...,
+        done_steps: _t.Iterable[_b.str] | None = ...,
+        note: _b.str | None = ...,
     ) -> None: ...
 class RequeuePlan(_Message):
     Reason: _Enum
@@ -1626,26 +1630,38 @@ class RequeuePlan(_Message):
     WORKSPACE_GONE: _b.int
     PAYLOAD_CHANGED: _b.int
     ALL_COMPLETED: _b.int
+    TREATED_AS_DONE: _b.int
+    INPUTS_MAY_CHANGE: _b.int
+    KEPT_WITH_OLD_INPUTS: _b.int
+    KEPT_DESPITE_EDIT: _b.int
+    HOST_GONE: _b.int
+    CLEANS_UP_FIRST: _b.int
     class Part(_Message):
         path: _b.str
         runs: _b.bool
         reason: _b.int
         cause: _b.str
         repeats_work: _b.bool
+        runs_on_failure: _b.bool
+        condition: _b.str
         def __init__(_self, *,
             path: _b.str | None = ...,
             runs: _b.bool | None = ...,
             reason: _b.int | _b.str | None = ...,
             cause: _b.str | None = ...,
             repeats_work: _b.bool | None = ...,
+            runs_on_failure: _b.bool | None = ...,
+            condition: _b.str | None = ...,
         ) -> None: ...
     parts: _containers.RepeatedCompositeFieldContainer[_api.RequeuePlan.Part]
     omitted_parts: _b.int
     fingerprint: _b.str
+    approvals: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         parts: _t.Iterable[_api.RequeuePlan.Part | _b.dict[_b.str, _t.Any]] | None = ...,
         omitted_parts: _b.int | None = ...,
         fingerprint: _b.str | None = ...,
+        approvals: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class RequeueExecutionsResponse(_Message):
     class Item(_Message):
@@ -1834,6 +1850,8 @@ class FlowNode(_Message):
     label: _b.str
     canary: _b.bool
     outputs: _t.MutableMapping[_b.str, _b.str]
+    treated_as_done: _b.bool
+    done_note: _b.str
     def __init__(_self, *,
         execution: _api.Execution | _b.dict[_b.str, _t.Any] | None = ...,
         parent: _b.str | None = ...,
@@ -1853,6 +1871,8 @@ class FlowNode(_Message):
         label: _b.str | None = ...,
         canary: _b.bool | None = ...,
         outputs: _t.Mapping[_b.str, _b.str] | None = ...,
+        treated_as_done: _b.bool | None = ...,
+        done_note: _b.str | None = ...,
     ) -> None: ...
 class GetFlowResponse(_Message):
     nodes: _containers.RepeatedCompositeFieldContainer[_api.FlowNode]
@@ -1972,6 +1992,7 @@ class RunCommandRequest(_Message):
     priority: _b.int
     labels: _t.MutableMapping[_b.str, _b.str]
     validate_only: _b.bool
+    edition: _b.int
     def __init__(_self, *,
         command: _b.str | None = ...,
         placement: _api.Placement | _b.dict[_b.str, _t.Any] | None = ...,
@@ -1984,6 +2005,7 @@ class RunCommandRequest(_Message):
         priority: _b.int | None = ...,
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
         validate_only: _b.bool | None = ...,
+        edition: _b.int | None = ...,
     ) -> None: ...
 class GetExecutionChangesRequest(_Message):
     execution: _b.str
@@ -2584,6 +2606,7 @@ class Launch(_Message):
     workspace: _b.bool
     shared_workspace: _api.SharedWorkspace
     collect_outputs: _b.bool
+    inherited_values: _containers.RepeatedCompositeFieldContainer[_api.InheritedValues]
     launch_id: _b.str
     def __init__(_self, *,
         command: _b.str | None = ...,
@@ -2607,6 +2630,7 @@ class Launch(_Message):
         workspace: _b.bool | None = ...,
         shared_workspace: _api.SharedWorkspace | _b.dict[_b.str, _t.Any] | None = ...,
         collect_outputs: _b.bool | None = ...,
+        inherited_values: _t.Iterable[_api.InheritedValues | _b.dict[_b.str, _t.Any]] | None = ...,
         launch_id: _b.str | None = ...,
     ) -> None: ...
 class StopOrder(_Message):
@@ -3312,6 +3336,13 @@ class DrainWorkerRequest(_Message):
         deadline: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         note: _b.str | None = ...,
         undo: _b.bool | None = ...,
+    ) -> None: ...
+class InheritedValues(_Message):
+    schema: _b.bytes
+    values: _b.bytes
+    def __init__(_self, *,
+        schema: _b.bytes | None = ...,
+        values: _b.bytes | None = ...,
     ) -> None: ...
 
 # carillon/v1/queues.proto
@@ -4979,6 +5010,10 @@ class ForgetHostResponse(_Message):
 
 # carillon/v1/jobs.proto
 class Job(_Message):
+    CleanupScope: _Enum
+    CLEANUP_SCOPE_UNSPECIFIED: _b.int
+    RUN: _b.int
+    NEEDS: _b.int
     name: _b.str
     id: _b.str
     version: _b.int
@@ -5033,6 +5068,13 @@ class Job(_Message):
     launcher_options: _t.MutableMapping[_b.str, _b.str]
     reuse: _b.bool
     workspace: _b.bool
+    edition: _b.int
+    stop_on_error: _b.bool
+    may_move: _b.bool
+    inherit_values: _b.bool
+    strict_outputs: _b.bool
+    repeat_on_change: _b.bool
+    cleanup_scope: _b.int
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -5105,6 +5147,13 @@ class Job(_Message):
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
         reuse: _b.bool | None = ...,
         workspace: _b.bool | None = ...,
+        edition: _b.int | None = ...,
+        stop_on_error: _b.bool | None = ...,
+        may_move: _b.bool | None = ...,
+        inherit_values: _b.bool | None = ...,
+        strict_outputs: _b.bool | None = ...,
+        repeat_on_change: _b.bool | None = ...,
+        cleanup_scope: _b.int | _b.str | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,
@@ -5129,6 +5178,10 @@ class FlowStep(_Message):
     SUCCESS: _b.int
     FAILURE: _b.int
     ALWAYS: _b.int
+    RetryScope: _Enum
+    RETRY_SCOPE_UNSPECIFIED: _b.int
+    FLOW: _b.int
+    COMMANDS: _b.int
     name: _b.str
     job: _b.str
     needs: _containers.RepeatedScalarFieldContainer[_b.str]
@@ -5150,6 +5203,12 @@ class FlowStep(_Message):
     launcher: _b.str
     launcher_options: _t.MutableMapping[_b.str, _b.str]
     retry_delay: _duration.Duration
+    spread: _b.bool
+    share_workspace: _b.bool
+    repeat_on_change: _b.bool
+    retry_scope: _b.int
+    undoes_all: _b.bool
+    inputs: _t.MutableMapping[_b.str, _b.str]
     def __init__(_self, *,
         name: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -5172,6 +5231,12 @@ class FlowStep(_Message):
         launcher: _b.str | None = ...,
         launcher_options: _t.Mapping[_b.str, _b.str] | None = ...,
         retry_delay: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        spread: _b.bool | None = ...,
+        share_workspace: _b.bool | None = ...,
+        repeat_on_change: _b.bool | None = ...,
+        retry_scope: _b.int | _b.str | None = ...,
+        undoes_all: _b.bool | None = ...,
+        inputs: _t.Mapping[_b.str, _b.str] | None = ...,
     ) -> None: ...
 class JobRevision(_Message):
     Cause: _Enum

@@ -59,6 +59,13 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "launcher_options": "_t.Mapping[str, str] | None",
     "reuse": "bool | None",
     "workspace": "bool | None",
+    "edition": "int | None",
+    "stop_on_error": "bool | None",
+    "may_move": "bool | None",
+    "inherit_values": "bool | None",
+    "strict_outputs": "bool | None",
+    "repeat_on_change": "bool | None",
+    "cleanup_scope": "int | str | None",
 }, total=False)
 ScheduleKeywords = _t.TypedDict("ScheduleKeywords", {
     "cron": "str | None",
@@ -278,6 +285,12 @@ FlowStepFields = _t.TypedDict("FlowStepFields", {
     "launcher": "str | None",
     "launcher_options": "_t.Mapping[str, str] | None",
     "retry_delay": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "spread": "bool | None",
+    "share_workspace": "bool | None",
+    "repeat_on_change": "bool | None",
+    "retry_scope": "int | str | None",
+    "undoes_all": "bool | None",
+    "inputs": "_t.Mapping[str, str] | None",
 }, total=False)
 IntervalFields = _t.TypedDict("IntervalFields", {
     "every": "int | None",

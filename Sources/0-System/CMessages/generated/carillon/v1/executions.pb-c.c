@@ -3867,7 +3867,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descrip
   (ProtobufCMessageInit) carillon__v1__delete_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__field_descriptors[8] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__field_descriptors[10] =
 {
   {
     "selection",
@@ -3965,13 +3965,39 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_request__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "done_steps",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RequeueExecutionsRequest, n_done_steps),
+    offsetof(Carillon__V1__RequeueExecutionsRequest, done_steps),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeueExecutionsRequest, note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_executions_request__field_indices_by_name[] = {
   4,   /* field[4] = content_type */
+  8,   /* field[8] = done_steps */
   2,   /* field[2] = failed_only */
   7,   /* field[7] = fingerprints */
   6,   /* field[6] = from_step */
   1,   /* field[1] = keep_definition */
+  9,   /* field[9] = note */
   3,   /* field[3] = payload */
   0,   /* field[0] = selection */
   5,   /* field[5] = validate_only */
@@ -3979,7 +4005,7 @@ static const unsigned carillon__v1__requeue_executions_request__field_indices_by
 static const ProtobufCIntRange carillon__v1__requeue_executions_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descriptor =
 {
@@ -3989,14 +4015,14 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descr
   "Carillon__V1__RequeueExecutionsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__RequeueExecutionsRequest),
-  8,
+  10,
   carillon__v1__requeue_executions_request__field_descriptors,
   carillon__v1__requeue_executions_request__field_indices_by_name,
   1,  carillon__v1__requeue_executions_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__requeue_executions_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__part__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__part__field_descriptors[7] =
 {
   {
     "path",
@@ -4058,18 +4084,44 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__part__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "runs_on_failure",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, runs_on_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "condition",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RequeuePlan__Part, condition),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_plan__part__field_indices_by_name[] = {
   3,   /* field[3] = cause */
+  6,   /* field[6] = condition */
   0,   /* field[0] = path */
   2,   /* field[2] = reason */
   4,   /* field[4] = repeats_work */
   1,   /* field[1] = runs */
+  5,   /* field[5] = runs_on_failure */
 };
 static const ProtobufCIntRange carillon__v1__requeue_plan__part__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_plan__part__descriptor =
 {
@@ -4079,14 +4131,14 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_plan__part__descriptor =
   "Carillon__V1__RequeuePlan__Part",
   "carillon.v1",
   sizeof(Carillon__V1__RequeuePlan__Part),
-  5,
+  7,
   carillon__v1__requeue_plan__part__field_descriptors,
   carillon__v1__requeue_plan__part__field_indices_by_name,
   1,  carillon__v1__requeue_plan__part__number_ranges,
   (ProtobufCMessageInit) carillon__v1__requeue_plan__part__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__requeue_plan__reason__enum_values_by_number[14] =
+static const ProtobufCEnumValue carillon__v1__requeue_plan__reason__enum_values_by_number[20] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED", 0 },
   { "KEPT", "CARILLON__V1__REQUEUE_PLAN__REASON__KEPT", 1 },
@@ -4102,16 +4154,27 @@ static const ProtobufCEnumValue carillon__v1__requeue_plan__reason__enum_values_
   { "WORKSPACE_GONE", "CARILLON__V1__REQUEUE_PLAN__REASON__WORKSPACE_GONE", 11 },
   { "PAYLOAD_CHANGED", "CARILLON__V1__REQUEUE_PLAN__REASON__PAYLOAD_CHANGED", 12 },
   { "ALL_COMPLETED", "CARILLON__V1__REQUEUE_PLAN__REASON__ALL_COMPLETED", 13 },
+  { "TREATED_AS_DONE", "CARILLON__V1__REQUEUE_PLAN__REASON__TREATED_AS_DONE", 14 },
+  { "INPUTS_MAY_CHANGE", "CARILLON__V1__REQUEUE_PLAN__REASON__INPUTS_MAY_CHANGE", 15 },
+  { "KEPT_WITH_OLD_INPUTS", "CARILLON__V1__REQUEUE_PLAN__REASON__KEPT_WITH_OLD_INPUTS", 16 },
+  { "KEPT_DESPITE_EDIT", "CARILLON__V1__REQUEUE_PLAN__REASON__KEPT_DESPITE_EDIT", 17 },
+  { "HOST_GONE", "CARILLON__V1__REQUEUE_PLAN__REASON__HOST_GONE", 18 },
+  { "CLEANS_UP_FIRST", "CARILLON__V1__REQUEUE_PLAN__REASON__CLEANS_UP_FIRST", 19 },
 };
 static const ProtobufCIntRange carillon__v1__requeue_plan__reason__value_ranges[] = {
-{0, 0},{0, 14}
+{0, 0},{0, 20}
 };
-static const ProtobufCEnumValueIndex carillon__v1__requeue_plan__reason__enum_values_by_name[14] =
+static const ProtobufCEnumValueIndex carillon__v1__requeue_plan__reason__enum_values_by_name[20] =
 {
   { "ALL_COMPLETED", 13 },
   { "CHANGED", 9 },
+  { "CLEANS_UP_FIRST", 19 },
   { "FOLLOWS", 6 },
+  { "HOST_GONE", 18 },
+  { "INPUTS_MAY_CHANGE", 15 },
   { "KEPT", 1 },
+  { "KEPT_DESPITE_EDIT", 17 },
+  { "KEPT_WITH_OLD_INPUTS", 16 },
   { "LIST_NEEDED", 10 },
   { "NOT_RUN", 4 },
   { "PAYLOAD_CHANGED", 12 },
@@ -4119,6 +4182,7 @@ static const ProtobufCEnumValueIndex carillon__v1__requeue_plan__reason__enum_va
   { "REASON_UNSPECIFIED", 0 },
   { "REQUESTED", 5 },
   { "STILL_SKIPPED", 2 },
+  { "TREATED_AS_DONE", 14 },
   { "UNDONE", 7 },
   { "UNFINISHED", 3 },
   { "WORKSPACE_GONE", 11 },
@@ -4130,15 +4194,15 @@ const ProtobufCEnumDescriptor carillon__v1__requeue_plan__reason__descriptor =
   "Reason",
   "Carillon__V1__RequeuePlan__Reason",
   "carillon.v1",
-  14,
+  20,
   carillon__v1__requeue_plan__reason__enum_values_by_number,
-  14,
+  20,
   carillon__v1__requeue_plan__reason__enum_values_by_name,
   1,
   carillon__v1__requeue_plan__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__field_descriptors[4] =
 {
   {
     "parts",
@@ -4176,8 +4240,21 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_plan__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "approvals",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RequeuePlan, n_approvals),
+    offsetof(Carillon__V1__RequeuePlan, approvals),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_plan__field_indices_by_name[] = {
+  3,   /* field[3] = approvals */
   2,   /* field[2] = fingerprint */
   1,   /* field[1] = omitted_parts */
   0,   /* field[0] = parts */
@@ -4185,7 +4262,7 @@ static const unsigned carillon__v1__requeue_plan__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__requeue_plan__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_plan__descriptor =
 {
@@ -4195,7 +4272,7 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_plan__descriptor =
   "Carillon__V1__RequeuePlan",
   "carillon.v1",
   sizeof(Carillon__V1__RequeuePlan),
-  3,
+  4,
   carillon__v1__requeue_plan__field_descriptors,
   carillon__v1__requeue_plan__field_indices_by_name,
   1,  carillon__v1__requeue_plan__number_ranges,
@@ -5429,7 +5506,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_node__outputs_entry__descrip
   (ProtobufCMessageInit) carillon__v1__flow_node__outputs_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[18] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[20] =
 {
   {
     "execution",
@@ -5647,12 +5724,37 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "treated_as_done",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, treated_as_done),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "done_note",
+    32,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, done_note),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
   13,   /* field[13] = allow_failure */
   8,   /* field[8] = away */
   16,   /* field[16] = canary */
   2,   /* field[2] = depth */
+  19,   /* field[19] = done_note */
   0,   /* field[0] = execution */
   6,   /* field[6] = host */
   14,   /* field[14] = item_number */
@@ -5666,13 +5768,14 @@ static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
   11,   /* field[11] = runs_on_failure */
   10,   /* field[10] = skipped */
   4,   /* field[4] = step */
+  18,   /* field[18] = treated_as_done */
   7,   /* field[7] = wave */
 };
 static const ProtobufCIntRange carillon__v1__flow_node__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 30, 17 },
-  { 0, 18 }
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
 {
@@ -5682,7 +5785,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
   "Carillon__V1__FlowNode",
   "carillon.v1",
   sizeof(Carillon__V1__FlowNode),
-  18,
+  20,
   carillon__v1__flow_node__field_descriptors,
   carillon__v1__flow_node__field_indices_by_name,
   2,  carillon__v1__flow_node__number_ranges,
@@ -6525,7 +6628,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_command_request__labels_entry
   (ProtobufCMessageInit) carillon__v1__run_command_request__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_descriptors[12] =
 {
   {
     "command",
@@ -6659,10 +6762,23 @@ static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "edition",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, edition),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__run_command_request__field_indices_by_name[] = {
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
+  11,   /* field[11] = edition */
   5,   /* field[5] = environment */
   9,   /* field[9] = labels */
   1,   /* field[1] = placement */
@@ -6676,7 +6792,7 @@ static const unsigned carillon__v1__run_command_request__field_indices_by_name[]
 static const ProtobufCIntRange carillon__v1__run_command_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor =
 {
@@ -6686,7 +6802,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor =
   "Carillon__V1__RunCommandRequest",
   "carillon.v1",
   sizeof(Carillon__V1__RunCommandRequest),
-  11,
+  12,
   carillon__v1__run_command_request__field_descriptors,
   carillon__v1__run_command_request__field_indices_by_name,
   1,  carillon__v1__run_command_request__number_ranges,

@@ -43,6 +43,12 @@ void   carillon__v1__flow_step__launcher_options_entry__init
   static const Carillon__V1__FlowStep__LauncherOptionsEntry init_value = CARILLON__V1__FLOW_STEP__LAUNCHER_OPTIONS_ENTRY__INIT;
   *message = init_value;
 }
+void   carillon__v1__flow_step__inputs_entry__init
+                     (Carillon__V1__FlowStep__InputsEntry         *message)
+{
+  static const Carillon__V1__FlowStep__InputsEntry init_value = CARILLON__V1__FLOW_STEP__INPUTS_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__flow_step__init
                      (Carillon__V1__FlowStep         *message)
 {
@@ -370,7 +376,37 @@ const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__desc
   (ProtobufCMessageInit) carillon__v1__job__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[71] =
+static const ProtobufCEnumValue carillon__v1__job__cleanup_scope__enum_values_by_number[3] =
+{
+  { "CLEANUP_SCOPE_UNSPECIFIED", "CARILLON__V1__JOB__CLEANUP_SCOPE__CLEANUP_SCOPE_UNSPECIFIED", 0 },
+  { "RUN", "CARILLON__V1__JOB__CLEANUP_SCOPE__RUN", 1 },
+  { "NEEDS", "CARILLON__V1__JOB__CLEANUP_SCOPE__NEEDS", 2 },
+};
+static const ProtobufCIntRange carillon__v1__job__cleanup_scope__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex carillon__v1__job__cleanup_scope__enum_values_by_name[3] =
+{
+  { "CLEANUP_SCOPE_UNSPECIFIED", 0 },
+  { "NEEDS", 2 },
+  { "RUN", 1 },
+};
+const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Job.CleanupScope",
+  "CleanupScope",
+  "Carillon__V1__Job__CleanupScope",
+  "carillon.v1",
+  3,
+  carillon__v1__job__cleanup_scope__enum_values_by_number,
+  3,
+  carillon__v1__job__cleanup_scope__enum_values_by_name,
+  1,
+  carillon__v1__job__cleanup_scope__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[78] =
 {
   {
     "name",
@@ -1224,12 +1260,97 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[71] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "edition",
+    80,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Carillon__V1__Job, edition_presence_case),
+    offsetof(Carillon__V1__Job, edition),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stop_on_error",
+    81,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, stop_on_error_presence_case),
+    offsetof(Carillon__V1__Job, stop_on_error),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "may_move",
+    82,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, may_move_presence_case),
+    offsetof(Carillon__V1__Job, may_move),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "inherit_values",
+    83,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, inherit_values_presence_case),
+    offsetof(Carillon__V1__Job, inherit_values),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "strict_outputs",
+    84,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, strict_outputs_presence_case),
+    offsetof(Carillon__V1__Job, strict_outputs),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repeat_on_change",
+    85,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, repeat_on_change_presence_case),
+    offsetof(Carillon__V1__Job, repeat_on_change),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cleanup_scope",
+    86,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, cleanup_scope),
+    &carillon__v1__job__cleanup_scope__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
   55,   /* field[55] = at_boot */
   43,   /* field[43] = bundle */
   32,   /* field[32] = child_policy */
+  77,   /* field[77] = cleanup_scope */
   34,   /* field[34] = command */
   12,   /* field[12] = concurrency */
   9,   /* field[9] = config */
@@ -1240,6 +1361,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   6,   /* field[6] = description */
   38,   /* field[38] = directory */
   47,   /* field[47] = disabled */
+  71,   /* field[71] = edition */
   5,   /* field[5] = enabled */
   37,   /* field[37] = environment */
   29,   /* field[29] = fairness_pointer */
@@ -1249,6 +1371,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   1,   /* field[1] = id */
   64,   /* field[64] = import_record */
   33,   /* field[33] = indexed_labels */
+  74,   /* field[74] = inherit_values */
   36,   /* field[36] = input */
   56,   /* field[56] = isolation */
   61,   /* field[61] = keep_background */
@@ -1262,6 +1385,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   68,   /* field[68] = launcher_options */
   31,   /* field[31] = logs */
   58,   /* field[58] = masking */
+  73,   /* field[73] = may_move */
   3,   /* field[3] = module */
   0,   /* field[0] = name */
   51,   /* field[51] = next_run_skipped */
@@ -1274,6 +1398,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   8,   /* field[8] = priority */
   7,   /* field[7] = queue */
   19,   /* field[19] = rate */
+  76,   /* field[76] = repeat_on_change */
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
   10,   /* field[10] = retry */
@@ -1283,6 +1408,8 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   27,   /* field[27] = secrets */
   35,   /* field[35] = shell */
   60,   /* field[60] = steps */
+  72,   /* field[72] = stop_on_error */
+  75,   /* field[75] = strict_outputs */
   62,   /* field[62] = success_exit_codes */
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
@@ -1298,11 +1425,12 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
-  { 0, 71 }
+  { 80, 71 },
+  { 0, 78 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1312,10 +1440,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  71,
+  78,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  2,  carillon__v1__job__number_ranges,
+  3,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1421,6 +1549,57 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__launcher_options_entry
   (ProtobufCMessageInit) carillon__v1__flow_step__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__inputs_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__InputsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep__InputsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__flow_step__inputs_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__flow_step__inputs_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__flow_step__inputs_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep.InputsEntry",
+  "InputsEntry",
+  "Carillon__V1__FlowStep__InputsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__FlowStep__InputsEntry),
+  2,
+  carillon__v1__flow_step__inputs_entry__field_descriptors,
+  carillon__v1__flow_step__inputs_entry__field_indices_by_name,
+  1,  carillon__v1__flow_step__inputs_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__flow_step__inputs_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCEnumValue carillon__v1__flow_step__when__enum_values_by_number[4] =
 {
   { "WHEN_UNSPECIFIED", "CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED", 0 },
@@ -1453,7 +1632,37 @@ const ProtobufCEnumDescriptor carillon__v1__flow_step__when__descriptor =
   carillon__v1__flow_step__when__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[21] =
+static const ProtobufCEnumValue carillon__v1__flow_step__retry_scope__enum_values_by_number[3] =
+{
+  { "RETRY_SCOPE_UNSPECIFIED", "CARILLON__V1__FLOW_STEP__RETRY_SCOPE__RETRY_SCOPE_UNSPECIFIED", 0 },
+  { "FLOW", "CARILLON__V1__FLOW_STEP__RETRY_SCOPE__FLOW", 1 },
+  { "COMMANDS", "CARILLON__V1__FLOW_STEP__RETRY_SCOPE__COMMANDS", 2 },
+};
+static const ProtobufCIntRange carillon__v1__flow_step__retry_scope__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex carillon__v1__flow_step__retry_scope__enum_values_by_name[3] =
+{
+  { "COMMANDS", 2 },
+  { "FLOW", 1 },
+  { "RETRY_SCOPE_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__flow_step__retry_scope__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep.RetryScope",
+  "RetryScope",
+  "Carillon__V1__FlowStep__RetryScope",
+  "carillon.v1",
+  3,
+  carillon__v1__flow_step__retry_scope__enum_values_by_number,
+  3,
+  carillon__v1__flow_step__retry_scope__enum_values_by_name,
+  1,
+  carillon__v1__flow_step__retry_scope__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[27] =
 {
   {
     "name",
@@ -1707,6 +1916,78 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "spread",
+    22,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__FlowStep, spread_presence_case),
+    offsetof(Carillon__V1__FlowStep, spread),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "share_workspace",
+    23,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__FlowStep, share_workspace_presence_case),
+    offsetof(Carillon__V1__FlowStep, share_workspace),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "repeat_on_change",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__FlowStep, repeat_on_change_presence_case),
+    offsetof(Carillon__V1__FlowStep, repeat_on_change),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "retry_scope",
+    25,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, retry_scope),
+    &carillon__v1__flow_step__retry_scope__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "undoes_all",
+    26,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, undoes_all),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "inputs",
+    27,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__FlowStep, n_inputs),
+    offsetof(Carillon__V1__FlowStep, inputs),
+    &carillon__v1__flow_step__inputs_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   6,   /* field[6] = allow_failure */
@@ -1714,6 +1995,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   14,   /* field[14] = condition */
   17,   /* field[17] = environment */
   7,   /* field[7] = for_each */
+  26,   /* field[26] = inputs */
   1,   /* field[1] = job */
   18,   /* field[18] = launcher */
   19,   /* field[19] = launcher_options */
@@ -1722,11 +2004,16 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   8,   /* field[8] = on */
   11,   /* field[11] = parallel */
   3,   /* field[3] = payload */
+  23,   /* field[23] = repeat_on_change */
   10,   /* field[10] = retries */
   20,   /* field[20] = retry_delay */
+  24,   /* field[24] = retry_scope */
   15,   /* field[15] = secrets */
+  22,   /* field[22] = share_workspace */
+  21,   /* field[21] = spread */
   9,   /* field[9] = timeout */
   12,   /* field[12] = undoes */
+  25,   /* field[25] = undoes_all */
   13,   /* field[13] = undoes_nothing */
   16,   /* field[16] = user */
   5,   /* field[5] = when */
@@ -1734,7 +2021,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 21 }
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
 {
@@ -1744,7 +2031,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   "Carillon__V1__FlowStep",
   "carillon.v1",
   sizeof(Carillon__V1__FlowStep),
-  21,
+  27,
   carillon__v1__flow_step__field_descriptors,
   carillon__v1__flow_step__field_indices_by_name,
   1,  carillon__v1__flow_step__number_ranges,

@@ -385,6 +385,12 @@ void   carillon__v1__drain_worker_request__init
   static const Carillon__V1__DrainWorkerRequest init_value = CARILLON__V1__DRAIN_WORKER_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__inherited_values__init
+                     (Carillon__V1__InheritedValues         *message)
+{
+  static const Carillon__V1__InheritedValues init_value = CARILLON__V1__INHERITED_VALUES__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__held_lease__field_descriptors[3] =
 {
   {
@@ -1002,7 +1008,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__d
   (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[22] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[23] =
 {
   {
     "command",
@@ -1245,6 +1251,18 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[22
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "inherited_values",
+    36,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Launch, n_inherited_values),
+    offsetof(Carillon__V1__Launch, inherited_values),
+    &carillon__v1__inherited_values__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "launch_id",
     40,
     PROTOBUF_C_LABEL_NONE,
@@ -1275,12 +1293,13 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
   16,   /* field[16] = flow_parameter_schemas */
-  21,   /* field[21] = idempotency_key */
+  22,   /* field[22] = idempotency_key */
+  20,   /* field[20] = inherited_values */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
   14,   /* field[14] = job_id */
   9,   /* field[9] = keep_background */
-  20,   /* field[20] = launch_id */
+  21,   /* field[21] = launch_id */
   11,   /* field[11] = launcher */
   12,   /* field[12] = launcher_options */
   15,   /* field[15] = parameter_schema */
@@ -1300,9 +1319,9 @@ static const ProtobufCIntRange carillon__v1__launch__number_ranges[7 + 1] =
   { 20, 15 },
   { 30, 17 },
   { 35, 19 },
-  { 40, 20 },
-  { 50, 21 },
-  { 0, 22 }
+  { 40, 21 },
+  { 50, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1312,7 +1331,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  22,
+  23,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
   7,  carillon__v1__launch__number_ranges,
@@ -6483,5 +6502,56 @@ const ProtobufCMessageDescriptor carillon__v1__drain_worker_request__descriptor 
   carillon__v1__drain_worker_request__field_indices_by_name,
   1,  carillon__v1__drain_worker_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__drain_worker_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__inherited_values__field_descriptors[2] =
+{
+  {
+    "schema",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__InheritedValues, schema),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "values",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__InheritedValues, values),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__inherited_values__field_indices_by_name[] = {
+  0,   /* field[0] = schema */
+  1,   /* field[1] = values */
+};
+static const ProtobufCIntRange carillon__v1__inherited_values__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__inherited_values__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.InheritedValues",
+  "InheritedValues",
+  "Carillon__V1__InheritedValues",
+  "carillon.v1",
+  sizeof(Carillon__V1__InheritedValues),
+  2,
+  carillon__v1__inherited_values__field_descriptors,
+  carillon__v1__inherited_values__field_indices_by_name,
+  1,  carillon__v1__inherited_values__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__inherited_values__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -186,7 +186,13 @@ typedef enum _Carillon__V1__RequeuePlan__Reason {
   CARILLON__V1__REQUEUE_PLAN__REASON__LIST_NEEDED = 10,
   CARILLON__V1__REQUEUE_PLAN__REASON__WORKSPACE_GONE = 11,
   CARILLON__V1__REQUEUE_PLAN__REASON__PAYLOAD_CHANGED = 12,
-  CARILLON__V1__REQUEUE_PLAN__REASON__ALL_COMPLETED = 13
+  CARILLON__V1__REQUEUE_PLAN__REASON__ALL_COMPLETED = 13,
+  CARILLON__V1__REQUEUE_PLAN__REASON__TREATED_AS_DONE = 14,
+  CARILLON__V1__REQUEUE_PLAN__REASON__INPUTS_MAY_CHANGE = 15,
+  CARILLON__V1__REQUEUE_PLAN__REASON__KEPT_WITH_OLD_INPUTS = 16,
+  CARILLON__V1__REQUEUE_PLAN__REASON__KEPT_DESPITE_EDIT = 17,
+  CARILLON__V1__REQUEUE_PLAN__REASON__HOST_GONE = 18,
+  CARILLON__V1__REQUEUE_PLAN__REASON__CLEANS_UP_FIRST = 19
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__REQUEUE_PLAN__REASON)
 } Carillon__V1__RequeuePlan__Reason;
 typedef enum _Carillon__V1__LogLine__Stream {
@@ -643,10 +649,13 @@ struct  Carillon__V1__RequeueExecutionsRequest
   ProtobufCBinaryData from_step;
   size_t n_fingerprints;
   ProtobufCBinaryData *fingerprints;
+  size_t n_done_steps;
+  ProtobufCBinaryData *done_steps;
+  ProtobufCBinaryData note;
 };
 #define CARILLON__V1__REQUEUE_EXECUTIONS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_executions_request__descriptor) \
-    , NULL, 0, 0, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL }
+    , NULL, 0, 0, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__RequeuePlan__Part
@@ -657,10 +666,12 @@ struct  Carillon__V1__RequeuePlan__Part
   Carillon__V1__RequeuePlan__Reason reason;
   ProtobufCBinaryData cause;
   protobuf_c_boolean repeats_work;
+  protobuf_c_boolean runs_on_failure;
+  ProtobufCBinaryData condition;
 };
 #define CARILLON__V1__REQUEUE_PLAN__PART__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_plan__part__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED, {0,NULL}, 0 }
+    , {0,NULL}, 0, CARILLON__V1__REQUEUE_PLAN__REASON__REASON_UNSPECIFIED, {0,NULL}, 0, 0, {0,NULL} }
 
 
 struct  Carillon__V1__RequeuePlan
@@ -670,10 +681,12 @@ struct  Carillon__V1__RequeuePlan
   Carillon__V1__RequeuePlan__Part **parts;
   uint32_t omitted_parts;
   ProtobufCBinaryData fingerprint;
+  size_t n_approvals;
+  ProtobufCBinaryData *approvals;
 };
 #define CARILLON__V1__REQUEUE_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_plan__descriptor) \
-    , 0,NULL, 0, {0,NULL} }
+    , 0,NULL, 0, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__RequeueExecutionsResponse__Item
@@ -906,10 +919,12 @@ struct  Carillon__V1__FlowNode
   protobuf_c_boolean canary;
   size_t n_outputs;
   Carillon__V1__FlowNode__OutputsEntry **outputs;
+  protobuf_c_boolean treated_as_done;
+  ProtobufCBinaryData done_note;
 };
 #define CARILLON__V1__FLOW_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_node__descriptor) \
-    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0,NULL }
+    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0,NULL, 0, {0,NULL} }
 
 
 struct  Carillon__V1__GetFlowResponse
@@ -1070,10 +1085,11 @@ struct  Carillon__V1__RunCommandRequest
   size_t n_labels;
   Carillon__V1__RunCommandRequest__LabelsEntry **labels;
   protobuf_c_boolean validate_only;
+  uint32_t edition;
 };
 #define CARILLON__V1__RUN_COMMAND_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_command_request__descriptor) \
-    , {0,NULL}, NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, 0, 0,NULL, 0 }
+    , {0,NULL}, NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, 0, 0,NULL, 0, 0 }
 
 
 struct  Carillon__V1__GetExecutionChangesRequest

@@ -30,6 +30,7 @@ typedef struct Carillon__V1__Job__LauncherOptionsEntry Carillon__V1__Job__Launch
 typedef struct Carillon__V1__FlowStep Carillon__V1__FlowStep;
 typedef struct Carillon__V1__FlowStep__EnvironmentEntry Carillon__V1__FlowStep__EnvironmentEntry;
 typedef struct Carillon__V1__FlowStep__LauncherOptionsEntry Carillon__V1__FlowStep__LauncherOptionsEntry;
+typedef struct Carillon__V1__FlowStep__InputsEntry Carillon__V1__FlowStep__InputsEntry;
 typedef struct Carillon__V1__JobRevision Carillon__V1__JobRevision;
 typedef struct Carillon__V1__ListJobVersionsRequest Carillon__V1__ListJobVersionsRequest;
 typedef struct Carillon__V1__ListJobVersionsResponse Carillon__V1__ListJobVersionsResponse;
@@ -62,6 +63,12 @@ typedef struct Carillon__V1__ApplyJobsResponse__Item Carillon__V1__ApplyJobsResp
 
 /* --- enums --- */
 
+typedef enum _Carillon__V1__Job__CleanupScope {
+  CARILLON__V1__JOB__CLEANUP_SCOPE__CLEANUP_SCOPE_UNSPECIFIED = 0,
+  CARILLON__V1__JOB__CLEANUP_SCOPE__RUN = 1,
+  CARILLON__V1__JOB__CLEANUP_SCOPE__NEEDS = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__CLEANUP_SCOPE)
+} Carillon__V1__Job__CleanupScope;
 typedef enum _Carillon__V1__FlowStep__When {
   CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED = 0,
   CARILLON__V1__FLOW_STEP__WHEN__SUCCESS = 1,
@@ -69,6 +76,12 @@ typedef enum _Carillon__V1__FlowStep__When {
   CARILLON__V1__FLOW_STEP__WHEN__ALWAYS = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__WHEN)
 } Carillon__V1__FlowStep__When;
+typedef enum _Carillon__V1__FlowStep__RetryScope {
+  CARILLON__V1__FLOW_STEP__RETRY_SCOPE__RETRY_SCOPE_UNSPECIFIED = 0,
+  CARILLON__V1__FLOW_STEP__RETRY_SCOPE__FLOW = 1,
+  CARILLON__V1__FLOW_STEP__RETRY_SCOPE__COMMANDS = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__RETRY_SCOPE)
+} Carillon__V1__FlowStep__RetryScope;
 typedef enum _Carillon__V1__JobRevision__Cause {
   CARILLON__V1__JOB_REVISION__CAUSE__CAUSE_UNSPECIFIED = 0,
   CARILLON__V1__JOB_REVISION__CAUSE__CREATED = 1,
@@ -137,6 +150,42 @@ typedef enum {
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__ENABLED_PRESENCE__CASE)
 } Carillon__V1__Job__EnabledPresenceCase;
 
+typedef enum {
+  CARILLON__V1__JOB__EDITION_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__EDITION_PRESENCE_EDITION = 80
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__EDITION_PRESENCE__CASE)
+} Carillon__V1__Job__EditionPresenceCase;
+
+typedef enum {
+  CARILLON__V1__JOB__STOP_ON_ERROR_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__STOP_ON_ERROR_PRESENCE_STOP_ON_ERROR = 81
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__STOP_ON_ERROR_PRESENCE__CASE)
+} Carillon__V1__Job__StopOnErrorPresenceCase;
+
+typedef enum {
+  CARILLON__V1__JOB__MAY_MOVE_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__MAY_MOVE_PRESENCE_MAY_MOVE = 82
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__MAY_MOVE_PRESENCE__CASE)
+} Carillon__V1__Job__MayMovePresenceCase;
+
+typedef enum {
+  CARILLON__V1__JOB__INHERIT_VALUES_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__INHERIT_VALUES_PRESENCE_INHERIT_VALUES = 83
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__INHERIT_VALUES_PRESENCE__CASE)
+} Carillon__V1__Job__InheritValuesPresenceCase;
+
+typedef enum {
+  CARILLON__V1__JOB__STRICT_OUTPUTS_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__STRICT_OUTPUTS_PRESENCE_STRICT_OUTPUTS = 84
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__STRICT_OUTPUTS_PRESENCE__CASE)
+} Carillon__V1__Job__StrictOutputsPresenceCase;
+
+typedef enum {
+  CARILLON__V1__JOB__REPEAT_ON_CHANGE_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__JOB__REPEAT_ON_CHANGE_PRESENCE_REPEAT_ON_CHANGE = 85
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB__REPEAT_ON_CHANGE_PRESENCE__CASE)
+} Carillon__V1__Job__RepeatOnChangePresenceCase;
+
 struct  Carillon__V1__Job
 {
   ProtobufCMessage base;
@@ -202,6 +251,7 @@ struct  Carillon__V1__Job
   Carillon__V1__Job__LauncherOptionsEntry **launcher_options;
   protobuf_c_boolean reuse;
   protobuf_c_boolean workspace;
+  Carillon__V1__Job__CleanupScope cleanup_scope;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -227,10 +277,34 @@ struct  Carillon__V1__Job
   union {
     protobuf_c_boolean enabled;
   };
+  Carillon__V1__Job__EditionPresenceCase edition_presence_case;
+  union {
+    uint32_t edition;
+  };
+  Carillon__V1__Job__StopOnErrorPresenceCase stop_on_error_presence_case;
+  union {
+    protobuf_c_boolean stop_on_error;
+  };
+  Carillon__V1__Job__MayMovePresenceCase may_move_presence_case;
+  union {
+    protobuf_c_boolean may_move;
+  };
+  Carillon__V1__Job__InheritValuesPresenceCase inherit_values_presence_case;
+  union {
+    protobuf_c_boolean inherit_values;
+  };
+  Carillon__V1__Job__StrictOutputsPresenceCase strict_outputs_presence_case;
+  union {
+    protobuf_c_boolean strict_outputs;
+  };
+  Carillon__V1__Job__RepeatOnChangePresenceCase repeat_on_change_presence_case;
+  union {
+    protobuf_c_boolean repeat_on_change;
+  };
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, CARILLON__V1__JOB__CLEANUP_SCOPE__CLEANUP_SCOPE_UNSPECIFIED, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0,NULL, 0,NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__EDITION_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__STOP_ON_ERROR_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__MAY_MOVE_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__INHERIT_VALUES_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__STRICT_OUTPUTS_PRESENCE__NOT_SET, {0}, CARILLON__V1__JOB__REPEAT_ON_CHANGE_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__FlowStep__EnvironmentEntry
@@ -255,11 +329,40 @@ struct  Carillon__V1__FlowStep__LauncherOptionsEntry
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__FlowStep__InputsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__FLOW_STEP__INPUTS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__inputs_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 typedef enum {
   CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET = 0,
   CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE_RETRIES = 11
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__CASE)
 } Carillon__V1__FlowStep__RetriesPresenceCase;
+
+typedef enum {
+  CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE_SPREAD = 22
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE__CASE)
+} Carillon__V1__FlowStep__SpreadPresenceCase;
+
+typedef enum {
+  CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE_SHARE_WORKSPACE = 23
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE__CASE)
+} Carillon__V1__FlowStep__ShareWorkspacePresenceCase;
+
+typedef enum {
+  CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE_REPEAT_ON_CHANGE = 24
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__CASE)
+} Carillon__V1__FlowStep__RepeatOnChangePresenceCase;
 
 struct  Carillon__V1__FlowStep
 {
@@ -289,14 +392,30 @@ struct  Carillon__V1__FlowStep
   size_t n_launcher_options;
   Carillon__V1__FlowStep__LauncherOptionsEntry **launcher_options;
   Google__Protobuf__Duration *retry_delay;
+  Carillon__V1__FlowStep__RetryScope retry_scope;
+  protobuf_c_boolean undoes_all;
+  size_t n_inputs;
+  Carillon__V1__FlowStep__InputsEntry **inputs;
   Carillon__V1__FlowStep__RetriesPresenceCase retries_presence_case;
   union {
     uint32_t retries;
   };
+  Carillon__V1__FlowStep__SpreadPresenceCase spread_presence_case;
+  union {
+    protobuf_c_boolean spread;
+  };
+  Carillon__V1__FlowStep__ShareWorkspacePresenceCase share_workspace_presence_case;
+  union {
+    protobuf_c_boolean share_workspace;
+  };
+  Carillon__V1__FlowStep__RepeatOnChangePresenceCase repeat_on_change_presence_case;
+  union {
+    protobuf_c_boolean repeat_on_change;
+  };
 };
 #define CARILLON__V1__FLOW_STEP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, 0,NULL, 0, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, CARILLON__V1__FLOW_STEP__WHEN__WHEN_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, NULL, 0, 0,NULL, 0, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0,NULL, NULL, CARILLON__V1__FLOW_STEP__RETRY_SCOPE__RETRY_SCOPE_UNSPECIFIED, 0, 0,NULL, CARILLON__V1__FLOW_STEP__RETRIES_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SPREAD_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__SHARE_WORKSPACE_PRESENCE__NOT_SET, {0}, CARILLON__V1__FLOW_STEP__REPEAT_ON_CHANGE_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__JobRevision
@@ -734,6 +853,9 @@ void   carillon__v1__flow_step__environment_entry__init
 /* Carillon__V1__FlowStep__LauncherOptionsEntry methods */
 void   carillon__v1__flow_step__launcher_options_entry__init
                      (Carillon__V1__FlowStep__LauncherOptionsEntry         *message);
+/* Carillon__V1__FlowStep__InputsEntry methods */
+void   carillon__v1__flow_step__inputs_entry__init
+                     (Carillon__V1__FlowStep__InputsEntry         *message);
 /* Carillon__V1__FlowStep methods */
 void   carillon__v1__flow_step__init
                      (Carillon__V1__FlowStep         *message);
@@ -841,6 +963,9 @@ typedef void (*Carillon__V1__FlowStep__EnvironmentEntry_Closure)
 typedef void (*Carillon__V1__FlowStep__LauncherOptionsEntry_Closure)
                  (const Carillon__V1__FlowStep__LauncherOptionsEntry *message,
                   void *closure_data);
+typedef void (*Carillon__V1__FlowStep__InputsEntry_Closure)
+                 (const Carillon__V1__FlowStep__InputsEntry *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__FlowStep_Closure)
                  (const Carillon__V1__FlowStep *message,
                   void *closure_data);
@@ -938,10 +1063,13 @@ extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__launcher_options_entry__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__job__cleanup_scope__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_step__launcher_options_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__flow_step__inputs_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__flow_step__when__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__flow_step__retry_scope__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job_revision__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__job_revision__cause__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_job_versions_request__descriptor;

@@ -84,6 +84,7 @@ typedef struct Carillon__V1__ListWorkersRequest Carillon__V1__ListWorkersRequest
 typedef struct Carillon__V1__ListWorkersResponse Carillon__V1__ListWorkersResponse;
 typedef struct Carillon__V1__GetWorkerRequest Carillon__V1__GetWorkerRequest;
 typedef struct Carillon__V1__DrainWorkerRequest Carillon__V1__DrainWorkerRequest;
+typedef struct Carillon__V1__InheritedValues Carillon__V1__InheritedValues;
 
 
 /* --- enums --- */
@@ -255,11 +256,13 @@ struct  Carillon__V1__Launch
   protobuf_c_boolean workspace;
   Carillon__V1__SharedWorkspace *shared_workspace;
   protobuf_c_boolean collect_outputs;
+  size_t n_inherited_values;
+  Carillon__V1__InheritedValues **inherited_values;
   ProtobufCBinaryData launch_id;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__StopOrder__CurrentOptionsEntry
@@ -1128,6 +1131,17 @@ struct  Carillon__V1__DrainWorkerRequest
     , {0,NULL}, NULL, {0,NULL}, 0 }
 
 
+struct  Carillon__V1__InheritedValues
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData schema;
+  ProtobufCBinaryData values;
+};
+#define CARILLON__V1__INHERITED_VALUES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__inherited_values__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
 /* Carillon__V1__HeldLease methods */
 void   carillon__v1__held_lease__init
                      (Carillon__V1__HeldLease         *message);
@@ -1317,6 +1331,9 @@ void   carillon__v1__get_worker_request__init
 /* Carillon__V1__DrainWorkerRequest methods */
 void   carillon__v1__drain_worker_request__init
                      (Carillon__V1__DrainWorkerRequest         *message);
+/* Carillon__V1__InheritedValues methods */
+void   carillon__v1__inherited_values__init
+                     (Carillon__V1__InheritedValues         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__HeldLease_Closure)
@@ -1508,6 +1525,9 @@ typedef void (*Carillon__V1__GetWorkerRequest_Closure)
 typedef void (*Carillon__V1__DrainWorkerRequest_Closure)
                  (const Carillon__V1__DrainWorkerRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__InheritedValues_Closure)
+                 (const Carillon__V1__InheritedValues *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1581,6 +1601,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_workers_request__desc
 extern const ProtobufCMessageDescriptor carillon__v1__list_workers_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_worker_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__drain_worker_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__inherited_values__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -32,6 +32,8 @@ extension Job {
     code.writablePaths = writablePaths
     code.launcher = launcher
     code.launcherOptions = launcherOptions
+    code.edition = edition
+    code.stopOnError = stopOnError
     if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions }) {
       code.steps = steps
       code.target.orEmpty.mode = target.orEmpty.mode
@@ -43,6 +45,11 @@ extension Job {
       code.target.orEmpty.seenWithin = target.orEmpty.seenWithin
       code.target.orEmpty.wavePercent = target.orEmpty.wavePercent
       code.target.orEmpty.canary = target.orEmpty.canary
+      code.mayMove = mayMove
+      code.inheritValues = inheritValues
+      code.strictOutputs = strictOutputs
+      code.repeatOnChange = repeatOnChange
+      code.cleanupScope = cleanupScope
     }
     guard code != Job() else { return [] }
     code.module = module
