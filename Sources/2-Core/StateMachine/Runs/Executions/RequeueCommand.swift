@@ -179,6 +179,9 @@ public struct RequeueCommand: Hashable, Sendable {
     /// These two fields come from the request, and are empty before machine version 11.
     public var fromStep = ""
     public var fingerprints: [String] = []
+    /// These two fields come from the request, and are empty before machine version 12.
+    public var doneSteps: [String] = []
+    public var note = ""
 
     public struct Origin: Hashable, Sendable {
       public var jobVersion: UInt64
@@ -218,11 +221,14 @@ public struct RequeueCommand: Hashable, Sendable {
         record.id(item.execution)
         record.byte(item.state.rawValue)
       }
-      let hasPlanFields = !fromStep.isEmpty || !fingerprints.isEmpty
+      let hasPlanFields = !fromStep.isEmpty || !fingerprints.isEmpty || !doneSteps.isEmpty
       if !definitions.isEmpty || hasPlanFields { definitions.write(to: &record) }
       guard hasPlanFields else { return }
       record.text(fromStep)
       record.texts(fingerprints)
+      guard !doneSteps.isEmpty else { return }
+      record.texts(doneSteps)
+      record.text(note)
     }
 
     fileprivate init(from record: inout RecordReader) {
@@ -241,6 +247,7 @@ public struct RequeueCommand: Hashable, Sendable {
       }
       if !record.isAtEnd { definitions = KeptDefinitions(from: &record) }
       if !record.isAtEnd { (fromStep, fingerprints) = (record.text(), record.texts()) }
+      if !record.isAtEnd { (doneSteps, note) = (record.texts(), record.text()) }
     }
   }
 
