@@ -25,6 +25,41 @@ extension Job {
     if !is2027 { job.steps = steps.map { $0.withEarlierDefaults(inWorkspace: workspace) } }
     return job
   }
+
+  /// Returns the job in another edition, with the keys that keep its behaviour there. It omits a key only
+  /// if the key cannot matter, whatever the jobs are that the steps run.
+  ///
+  /// - Parameter jobs: finds the jobs that the steps run. Only removing an edition needs them, because they
+  ///   decide the unset keys of steps in edition 2027.
+  public func upgraded(to edition: Edition, jobs: (String) -> Job? = { _ in nil }) -> Job {
+    guard edition != knownEdition else { return self }
+    let full = withEditionDefaults
+    var job = steps.isEmpty ? self : full
+    job.edition = edition == .none ? nil : edition.rawValue
+    let hasScript = ([command] + steps.map(\.command)).contains { $0.utf8.contains(0x0A) }
+    job.stopOnError = hasScript ? full.stopOnError : stopOnError
+    if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }
+    guard edition == .none else { return job }
+    let earlier = job.withEditionDefaults.steps
+    for (index, step) in steps.enumerated() {
+      let other = step.runsJob ? jobs(step.jobName) : nil
+      if earlier[index].spread != step.spread, step.on.isEmpty, other?.choosesWorkers != true {
+        job.steps[index].spread = false
+      }
+      guard other?.steps.isEmpty == false else { continue }
+      if earlier[index].shareWorkspace != step.shareWorkspace {
+        job.steps[index].shareWorkspace = false
+      }
+      if earlier[index].retryScope != step.retryScope { job.steps[index].retryScope = .flow }
+    }
+    return job
+  }
+
+  /// Whether the job leaves the host of a run that has it as a step, unless the step forbids that.
+  public var choosesWorkers: Bool {
+    placement?.required.isEmpty == false || target?.mode == .all || target?.mode == .count
+      || (module.isEmpty && !handler.isEmpty)
+  }
 }
 
 extension FlowStep {

@@ -7256,6 +7256,16 @@ const uint16_t carillon_value_rules[] = {
   65534,
   11,
   11,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  12,
+  12,
   0,
   1,
   1,
@@ -7709,6 +7719,16 @@ const char *const carillon_value_names[] = {
   NULL,
   "SCHEDULES_NOT_RESTORED",
   "UNDONE_BY_SYNC",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "RISKY_DEFAULT",
+  "EDITION_REMOVED",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8060,61 +8080,61 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 11}, /* carillon.v1.Access.Role */
-  {11, 92}, /* carillon.v1.Warning.Code */
-  {103, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {106, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {109, 7}, /* carillon.v1.Deduplication.Conflict */
-  {116, 4}, /* carillon.v1.Target.Mode */
-  {120, 3}, /* carillon.v1.Isolation.Mode */
-  {123, 10}, /* carillon.v1.NotifyPolicy.Kind */
-  {133, 6}, /* carillon.v1.JobHealth.State */
-  {139, 22}, /* carillon.v1.JobHealth.Reason */
-  {161, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {164, 11}, /* carillon.v1.Operation.Kind */
-  {175, 6}, /* carillon.v1.Operation.State */
-  {181, 10}, /* carillon.v1.Execution.State */
-  {191, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {195, 11}, /* carillon.v1.Execution.Origin */
-  {206, 21}, /* carillon.v1.Waiting.Reason */
-  {227, 5}, /* carillon.v1.Waiting.Subject */
-  {232, 9}, /* carillon.v1.Attempt.Outcome */
-  {241, 5}, /* carillon.v1.ApprovalState.Decision */
-  {246, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {253, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {273, 4}, /* carillon.v1.LogLine.Stream */
-  {277, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {283, 7}, /* carillon.v1.Schedule.Overlap */
-  {290, 4}, /* carillon.v1.Schedule.CatchUp */
-  {294, 8}, /* carillon.v1.Interval.Unit */
-  {302, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {306, 12}, /* carillon.v1.Skip.Reason */
-  {318, 5}, /* carillon.v1.Hold.Scope */
-  {323, 3}, /* carillon.v1.LogChunk.Compression */
-  {326, 3}, /* carillon.v1.CrashReport.Evidence */
-  {329, 6}, /* carillon.v1.Worker.State */
-  {335, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {340, 8}, /* carillon.v1.ClusterMember.Role */
-  {348, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {352, 4}, /* carillon.v1.ClusterMember.Transport */
-  {356, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {362, 6}, /* carillon.v1.CertificateTerm.Use */
-  {368, 10}, /* carillon.v1.Alert.Kind */
-  {378, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {382, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {386, 4}, /* carillon.v1.Consumer.Mode */
-  {390, 3}, /* carillon.v1.Host.State */
-  {393, 6}, /* carillon.v1.Host.AwayReason */
-  {399, 3}, /* carillon.v1.Job.CleanupScope */
-  {402, 4}, /* carillon.v1.FlowStep.When */
-  {406, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {409, 8}, /* carillon.v1.JobRevision.Cause */
-  {417, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {421, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {426, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {430, 3}, /* carillon.v1.Module.State */
-  {433, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {440, 3}, /* carillon.v1.NoticeChannel.Format */
-  {443, 7}, /* carillon.v1.JobNotice.State */
+  {11, 102}, /* carillon.v1.Warning.Code */
+  {113, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {116, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {119, 7}, /* carillon.v1.Deduplication.Conflict */
+  {126, 4}, /* carillon.v1.Target.Mode */
+  {130, 3}, /* carillon.v1.Isolation.Mode */
+  {133, 10}, /* carillon.v1.NotifyPolicy.Kind */
+  {143, 6}, /* carillon.v1.JobHealth.State */
+  {149, 22}, /* carillon.v1.JobHealth.Reason */
+  {171, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {174, 11}, /* carillon.v1.Operation.Kind */
+  {185, 6}, /* carillon.v1.Operation.State */
+  {191, 10}, /* carillon.v1.Execution.State */
+  {201, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {205, 11}, /* carillon.v1.Execution.Origin */
+  {216, 21}, /* carillon.v1.Waiting.Reason */
+  {237, 5}, /* carillon.v1.Waiting.Subject */
+  {242, 9}, /* carillon.v1.Attempt.Outcome */
+  {251, 5}, /* carillon.v1.ApprovalState.Decision */
+  {256, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {263, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {283, 4}, /* carillon.v1.LogLine.Stream */
+  {287, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {293, 7}, /* carillon.v1.Schedule.Overlap */
+  {300, 4}, /* carillon.v1.Schedule.CatchUp */
+  {304, 8}, /* carillon.v1.Interval.Unit */
+  {312, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {316, 12}, /* carillon.v1.Skip.Reason */
+  {328, 5}, /* carillon.v1.Hold.Scope */
+  {333, 3}, /* carillon.v1.LogChunk.Compression */
+  {336, 3}, /* carillon.v1.CrashReport.Evidence */
+  {339, 6}, /* carillon.v1.Worker.State */
+  {345, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {350, 8}, /* carillon.v1.ClusterMember.Role */
+  {358, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {362, 4}, /* carillon.v1.ClusterMember.Transport */
+  {366, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {372, 6}, /* carillon.v1.CertificateTerm.Use */
+  {378, 10}, /* carillon.v1.Alert.Kind */
+  {388, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {392, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {396, 4}, /* carillon.v1.Consumer.Mode */
+  {400, 3}, /* carillon.v1.Host.State */
+  {403, 6}, /* carillon.v1.Host.AwayReason */
+  {409, 3}, /* carillon.v1.Job.CleanupScope */
+  {412, 4}, /* carillon.v1.FlowStep.When */
+  {416, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {419, 8}, /* carillon.v1.JobRevision.Cause */
+  {427, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {431, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {436, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {440, 3}, /* carillon.v1.Module.State */
+  {443, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {450, 3}, /* carillon.v1.NoticeChannel.Format */
+  {453, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8189,13 +8209,13 @@ const char *const carillon_field_deprecations[] = {
 };
 
 const char *const carillon_value_deprecations[] = {
-  [172] = "Retention runs continuously, and is not an operation.",
-  [173] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [174] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [203] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [325] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [333] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [334] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [345] = "A node that is not a member is not listed.",
-  [450] = NULL,
+  [182] = "Retention runs continuously, and is not an operation.",
+  [183] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [184] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [213] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [335] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [343] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [344] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [355] = "A node that is not a member is not listed.",
+  [460] = NULL,
 };

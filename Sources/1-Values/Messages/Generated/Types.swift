@@ -141,6 +141,11 @@ public struct Warning: WireMessage {
     case slowSyncs
     /// The job belongs to an owner, whose next apply or sync undoes this change.
     case undoneBySync
+    /// A job without an edition relies on a default that edition 2027 has changed. The subject is the key
+    /// that settles it.
+    case riskyDefault
+    /// The change removes the job's edition. The subject is that edition.
+    case editionRemoved
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -194,6 +199,8 @@ public struct Warning: WireMessage {
       case 61: self = .memberImpaired
       case 62: self = .slowSyncs
       case 91: self = .undoneBySync
+      case 100: self = .riskyDefault
+      case 101: self = .editionRemoved
       default: self = .unrecognized(rawValue)
       }
     }
@@ -248,6 +255,8 @@ public struct Warning: WireMessage {
       case .memberImpaired: 61
       case .slowSyncs: 62
       case .undoneBySync: 91
+      case .riskyDefault: 100
+      case .editionRemoved: 101
       case .unrecognized(let value): value
       }
     }
@@ -302,11 +311,13 @@ public struct Warning: WireMessage {
       case .memberImpaired: "MEMBER_IMPAIRED"
       case .slowSyncs: "SLOW_SYNCS"
       case .undoneBySync: "UNDONE_BY_SYNC"
+      case .riskyDefault: "RISKY_DEFAULT"
+      case .editionRemoved: "EDITION_REMOVED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved]
   }
 
   /// The kind of warning.

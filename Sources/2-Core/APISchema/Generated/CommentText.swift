@@ -1251,7 +1251,7 @@ extension Comments {
     carillon.v1.Job.description A description of what the job does.
     carillon.v1.Job.directory The absolute path of the working directory. Default: the user's home for a command, and a new directory for a handler.
     carillon.v1.Job.disabled Output only. Who disabled the job, when and why. It is absent if the job is disabled by its own definition.
-    carillon.v1.Job.edition The edition whose defaults the job uses: 2027, or 0 for none. Default: none.	A change to a job that omits this field keeps the job's edition.
+    carillon.v1.Job.edition The edition whose defaults the job uses. The only edition is 2027. Default: none.	In the API, 0 means none. A change that omits this field keeps the job's edition. It also keeps the values that it omits of the job's and the steps' fields that came with editions.
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.

@@ -100,6 +100,8 @@ class Warning(_Message):
     MEMBER_IMPAIRED: _b.int
     SLOW_SYNCS: _b.int
     UNDONE_BY_SYNC: _b.int
+    RISKY_DEFAULT: _b.int
+    EDITION_REMOVED: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str

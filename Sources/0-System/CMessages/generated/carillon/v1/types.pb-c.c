@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[48] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[50] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -333,11 +333,13 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "SLOW_SYNCS", "CARILLON__V1__WARNING__CODE__SLOW_SYNCS", 62 },
   { "SCHEDULES_NOT_RESTORED", "CARILLON__V1__WARNING__CODE__SCHEDULES_NOT_RESTORED", 90 },
   { "UNDONE_BY_SYNC", "CARILLON__V1__WARNING__CODE__UNDONE_BY_SYNC", 91 },
+  { "RISKY_DEFAULT", "CARILLON__V1__WARNING__CODE__RISKY_DEFAULT", 100 },
+  { "EDITION_REMOVED", "CARILLON__V1__WARNING__CODE__EDITION_REMOVED", 101 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{0, 48}
+{0, 0},{37, 20},{90, 46},{100, 48},{0, 50}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[48] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[50] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -346,6 +348,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "CLUSTER_HELD", 26 },
   { "CLUSTER_TIME_AHEAD", 21 },
   { "CODE_UNSPECIFIED", 0 },
+  { "EDITION_REMOVED", 49 },
   { "ENABLED_BY_OMISSION", 15 },
   { "FIELD_WITHOUT_EFFECT", 1 },
   { "HANDLER_INVALID", 6 },
@@ -371,6 +374,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
   { "PLAINTEXT_ALLOWED", 31 },
+  { "RISKY_DEFAULT", 48 },
   { "SCHEDULES_NOT_RESTORED", 46 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
   { "SECRET_KEY_UNAVAILABLE", 32 },
@@ -395,11 +399,11 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  48,
+  50,
   carillon__v1__warning__code__enum_values_by_number,
-  48,
+  50,
   carillon__v1__warning__code__enum_values_by_name,
-  3,
+  4,
   carillon__v1__warning__code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

@@ -32,8 +32,6 @@ extension Job {
     code.writablePaths = writablePaths
     code.launcher = launcher
     code.launcherOptions = launcherOptions
-    code.edition = edition
-    code.stopOnError = stopOnError
     if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions }) {
       code.steps = steps
       code.target.orEmpty.mode = target.orEmpty.mode
@@ -57,6 +55,8 @@ extension Job {
     code.placement.orEmpty.required = placement.orEmpty.required
     code.placement.orEmpty.preferred = placement.orEmpty.preferred
     code.workspace = workspace
+    code.edition = edition
+    code.stopOnError = stopOnError
     return code.encoded()
   }
 }
