@@ -10,22 +10,32 @@ extension FlowStep {
   /// The options of the text form.
   public static let optionForms =
     """
-    when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, allow-failure, \
-    for-each=POINTER, parallel=N, on=HOST, timeout=DURATION, retries=N, retry-delay=DURATION, \
-    user=NAME, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
+    when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, undoes=all, \
+    allow-failure, for-each=POINTER, parallel=N, input.NAME=SOURCE, on=HOST, spread, share-workspace, \
+    repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, retry-scope=flow, \
+    retry-scope=commands, user=NAME, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
     """
 
   private static let conditions: [(word: String, when: When)] = [
     ("success", .success), ("failure", .failure), ("always", .always),
   ]
 
-  /// The undone steps, separated by commas, or `none`. A step with that name is written `none,`.
+  private static let retryScopes: [(word: String, scope: RetryScope)] = [
+    ("flow", .flow), ("commands", .commands),
+  ]
+
+  /// The undone steps, separated by commas, or `none` or `all`. A single step with one of those names
+  /// is written with a comma, as in `all,`.
   public var undoesText: String {
-    get { undoesNothing ? "none" : undoes == ["none"] ? "none," : undoes.joined(separator: ",") }
+    get {
+      let names = undoes.joined(separator: ",")
+      if undoesNothing || undoesAll { return undoesAll ? "all" : "none" }
+      return ["none", "all"].contains(names) ? names + "," : names
+    }
     set {
-      undoesNothing = newValue == "none"
-      undoes =
-        undoesNothing ? [] : newValue.split { $0 == "," || $0.isWhitespace }.map(String.init)
+      (undoesNothing, undoesAll) = (newValue == "none", newValue == "all")
+      let names = newValue.split { $0 == "," || $0.isWhitespace }.map(String.init)
+      undoes = undoesNothing || undoesAll ? [] : names
     }
   }
 
@@ -86,13 +96,25 @@ extension FlowStep {
       guard let parsed, !value.isEmpty else { throw TextError(message: "\(key) needs \(what)") }
       return parsed
     }
+    func flag() throws(TextError) -> Bool {
+      value.isEmpty ? true : try expect(Bool(value), "no value, or true or false")
+    }
     switch key {
     case "when":
       when = try expect(
         Self.conditions.first { $0.word == value.lowercased() }?.when,
         "the value success, failure or always")
-    case "allow-failure":
-      allowFailure = value.isEmpty ? true : try expect(Bool(value), "no value, or true or false")
+    case "allow-failure": allowFailure = try flag()
+    case "spread": spread = try flag()
+    case "share-workspace": shareWorkspace = try flag()
+    case "repeat-on-change": repeatOnChange = try flag()
+    case "retry-scope":
+      retryScope = try expect(
+        Self.retryScopes.first { $0.word == value.lowercased() }?.scope,
+        "the value flow or commands")
+    case _ where key.hasPrefix("input."):
+      let source = try expect(value, "a source, as in input.file=outputs.export.path")
+      inputs.append(Label(String(key.dropFirst("input.".count)), source))
     case "for-each":
       forEach = try expect(value, "a pointer to a list, as in for-each=/payload/files")
     case "parallel": parallel = try expect(UInt32(value), "a whole number, as in parallel=4")
@@ -106,7 +128,8 @@ extension FlowStep {
         try expect(TimeSpan(text: value), "a duration, as in retry-delay=30s") as TimeSpan
     case "condition":
       condition = try expect(value, #"a filter, as in condition="params.env = prod""#)
-    case "undoes": undoesText = try expect(value, "step names, as in undoes=lock,stop, or none")
+    case "undoes":
+      undoesText = try expect(value, "step names, as in undoes=lock,stop, or none or all")
     case "user": user = try expect(value, "a user name, as in user=deploy")
     case "via": launcher = try expect(value, "a launcher, as in via=ssh")
     case "secret":
@@ -155,16 +178,24 @@ extension FlowStep {
       let isPlain = !value.utf8.contains(where: Self.isSpace) && !value.hasPrefix("\"")
       words.append("\(key)=\(isPlain ? value : JSON.string(value).encoded)")
     }
+    func add(_ key: String, flag: Bool?) {
+      if let flag { words.append(flag ? key : key + "=false") }
+    }
     add("when", Self.conditions.first { $0.when == when }?.word)
     add("condition", condition)
     add("undoes", undoesText)
     if allowFailure { words.append("allow-failure") }
     add("for-each", forEach)
     add("parallel", parallel > 0 ? String(parallel) : nil)
+    for input in inputs { add("input.\(input.key)", input.value) }
     add("on", on)
+    add("spread", flag: spread)
+    add("share-workspace", flag: shareWorkspace)
+    add("repeat-on-change", flag: repeatOnChange)
     add("timeout", timeout?.exactText)
     add("retries", retries.map { String($0) })
     add("retry-delay", retryDelay?.exactText)
+    add("retry-scope", Self.retryScopes.first { $0.scope == retryScope }?.word)
     add("user", user)
     for pair in environment { add("env", "\(pair.key)=\(pair.value)") }
     for secret in secrets { add("secret", secret.text) }

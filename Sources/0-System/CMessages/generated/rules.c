@@ -2580,6 +2580,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 2, 7},
   {12, 45, 3, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 2, 8},
+  {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 0, 1, 0},
@@ -5922,6 +5930,14 @@ const char *const carillon_field_names[] = {
   "repeat_on_change",
   "cleanup_scope",
   NULL,
+  NULL,
+  NULL,
+  "event",
+  "filter",
+  "coalesce",
+  "reenter",
+  "include_parts",
+  NULL,
   "name",
   "job",
   "needs",
@@ -7034,122 +7050,122 @@ const carillon_message_rule carillon_message_rules[] = {
   {2480, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
   {2486, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
   {2488, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2490, 87, 65535, 0, 0}, /* carillon.v1.Job */
-  {2577, 28, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2605, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2621, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2625, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2628, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2631, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2636, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2639, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2642, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2645, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2647, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2654, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2659, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2668, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2673, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2698, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2703, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2706, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2709, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2717, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2722, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2727, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2732, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2735, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2740, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2752, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2767, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2769, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2775, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2780, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2783, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2787, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2801, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2806, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2809, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2817, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2821, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2823, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2826, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2832, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2838, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2840, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2842, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2845, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2850, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2873, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2881, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2888, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2892, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {2905, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2910, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2918, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2920, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2925, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2934, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2936, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2941, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2945, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2948, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2953, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2958, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2962, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2965, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2968, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2975, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2982, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3023, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3054, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3085, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3095, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3095, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3100, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3103, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3105, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3108, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3111, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3116, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3120, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3126, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3129, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3132, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3134, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3136, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3138, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3152, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3172, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3177, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3180, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3184, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3187, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3192, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3195, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3197, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3218, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3221, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3223, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3228, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3231, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3236, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3240, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3242, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3244, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3248, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3252, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3257, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3260, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3264, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3269, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3271, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3275, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3322, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3328, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3328, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3333, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3336, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2490, 95, 65535, 0, 0}, /* carillon.v1.Job */
+  {2585, 28, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2613, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2629, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2633, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2636, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2639, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2644, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2647, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2650, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2653, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2655, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2662, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2667, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2676, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2681, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2706, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2711, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2714, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2717, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2725, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2730, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2735, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2740, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2743, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2748, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2760, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2775, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2777, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2783, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2788, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2791, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2795, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2809, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2814, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2817, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2825, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2829, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2831, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2834, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2840, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2846, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2848, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2850, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2853, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2858, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2881, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2889, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2896, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2900, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {2913, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2918, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2926, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2928, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2933, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2942, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2944, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2949, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2953, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2956, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2961, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2966, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2970, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2973, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2976, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2983, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2990, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3031, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3062, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3093, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3103, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3103, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3108, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3111, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3113, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3116, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3119, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3124, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3128, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3134, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3137, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3140, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3142, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3144, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3146, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3160, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3180, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3185, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3188, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3192, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3195, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3200, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3203, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3205, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3226, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3229, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3231, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3236, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3239, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3244, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3248, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3250, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3252, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3256, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3260, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3265, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3268, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3272, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3277, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3279, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3283, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3330, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3336, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3336, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3341, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3344, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8188,24 +8204,24 @@ const char *const carillon_field_deprecations[] = {
   [1915] = "A cluster has no name. Use its ID in `cluster`.",
   [2056] = "Use the time of the event `zones.updated`.",
   [2077] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2863] = "Use `Job.isolation`.",
-  [2868] = "Use `Job.labels`.",
-  [2876] = "Use `Job.description`.",
-  [3282] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3283] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3284] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3285] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3299] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3304] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3305] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3306] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3308] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3309] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3310] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3311] = "Use `retention`.",
-  [3312] = "Use `retention`.",
-  [3316] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3339] = NULL,
+  [2871] = "Use `Job.isolation`.",
+  [2876] = "Use `Job.labels`.",
+  [2884] = "Use `Job.description`.",
+  [3290] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3291] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3292] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3293] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3307] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3312] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3313] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3314] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3316] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3317] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3318] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3319] = "Use `retention`.",
+  [3320] = "Use `retention`.",
+  [3324] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3347] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

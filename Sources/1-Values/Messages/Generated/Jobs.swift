@@ -236,6 +236,21 @@ public struct Job: WireMessage {
   public var repeatOnChange: Bool?
   /// What a step with `when: failure` belongs to. Default: `run` in edition 2027.
   public var cleanupScope: Job.CleanupScope = .unspecified
+  /// Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part,
+  /// and a trailing `**` matches one or more.
+  ///
+  /// Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the
+  /// manifest's event and options apply.
+  public var event: String = ""
+  /// A filter that selects the events that start the job, such as `payload.size > 10`.
+  public var filter: String = ""
+  /// Keep at most one unfinished execution for each event key. When it ends, one more starts with the
+  /// newest event that arrived in the meantime.
+  public var coalesce: Bool = false
+  /// How many more times, up to 1000, the job may run for events that its own execution caused, directly
+  /// or through other listeners. Default: 0.
+  public var reenter: UInt32 = 0
+  public var includeParts: Bool?
   /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?
   /// Output only. When the job last ran.
@@ -284,7 +299,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -341,6 +356,11 @@ public struct Job: WireMessage {
     self.strictOutputs = strictOutputs
     self.repeatOnChange = repeatOnChange
     self.cleanupScope = cleanupScope
+    self.event = event
+    self.filter = filter
+    self.coalesce = coalesce
+    self.reenter = reenter
+    self.includeParts = includeParts
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -1499,6 +1519,13 @@ extension Job: @unsafe ProtobufCBacked {
       self.repeatOnChange = unsafe c.pointee.repeat_on_change != 0
     }
     self.cleanupScope = Job.CleanupScope(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.cleanup_scope.rawValue))
+    if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+    self.coalesce = unsafe c.pointee.coalesce != 0
+    self.reenter = unsafe c.pointee.reenter
+    if unsafe c.pointee.include_parts_presence_case.rawValue == 94 {
+      self.includeParts = unsafe c.pointee.include_parts != 0
+    }
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -1726,6 +1753,18 @@ extension Job: @unsafe ProtobufCBacked {
       unsafe c.pointee.repeat_on_change = repeatOnChange ? 1 : 0
     }
     unsafe c.pointee.cleanup_scope = .init(rawValue: .init(truncatingIfNeeded: cleanupScope.rawValue))
+    if !event.isEmpty {
+      unsafe c.pointee.event = Writing.bytes(event)
+    }
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+    unsafe c.pointee.coalesce = coalesce ? 1 : 0
+    unsafe c.pointee.reenter = reenter
+    if let includeParts {
+      unsafe c.pointee.include_parts_presence_case = .init(rawValue: 94)
+      unsafe c.pointee.include_parts = includeParts ? 1 : 0
+    }
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -1842,6 +1881,11 @@ extension Job: @unsafe ProtobufCBacked {
     if let strictOutputs { writer.present("strictOutputs", strictOutputs) }
     if let repeatOnChange { writer.present("repeatOnChange", repeatOnChange) }
     writer.field("cleanupScope", cleanupScope)
+    writer.field("event", event)
+    writer.field("filter", filter)
+    writer.field("coalesce", coalesce)
+    writer.field("reenter", reenter)
+    if let includeParts { writer.present("includeParts", includeParts) }
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)

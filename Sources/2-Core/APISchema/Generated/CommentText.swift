@@ -1241,6 +1241,7 @@ extension Comments {
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
     carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
     carillon.v1.Job.cleanup_scope What a step with `when: failure` belongs to. Default: `run` in edition 2027.
+    carillon.v1.Job.coalesce Keep at most one unfinished execution for each event key. When it ends, one more starts with the newest event that arrived in the meantime.
     carillon.v1.Job.command A shell command line or a script, to run instead of a handler.	It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files.
     carillon.v1.Job.concurrency Limits on the number of executions that run at the same time.
     carillon.v1.Job.config JSON that is passed to every execution.	A handler reads it from the file `$CARILLON_CONFIG`.
@@ -1254,12 +1255,15 @@ extension Comments {
     carillon.v1.Job.edition The edition whose defaults the job uses. The only edition is 2027. Default: none.	In the API, 0 means none. A change that omits this field keeps the job's edition. It also keeps the values that it omits of the job's and the steps' fields that came with editions.
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
+    carillon.v1.Job.event Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part, and a trailing `**` matches one or more.	Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the manifest's event and options apply.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
     carillon.v1.Job.fairness_weight The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1.
+    carillon.v1.Job.filter A filter that selects the events that start the job, such as `payload.size > 10`.
     carillon.v1.Job.handler The code to run: a file in the module, a function in a file (`jobs/sync.py#run`), or the name of a handler that workers provide.	A job needs a handler, a command or steps.
     carillon.v1.Job.health Output only. The job's health. Only GetJob and ListJobs set this field.
     carillon.v1.Job.id Output only. The unique ID of the job.
     carillon.v1.Job.import_record Hashes of what `clusterctl import` last imported, which let the next import tell a change in the file from an operator's edit. Other clients pass this field on unchanged.	If a job has this field and was created disabled, you can still run the job manually to try it out. Its scheduled runs are skipped.
+    carillon.v1.Job.include_parts Also start the job for the execution events of each host of a multi-host run, in addition to the event of the whole run. Default: false in edition 2027.
     carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
     carillon.v1.Job.inherit_values Give every step the run's parameters and then the outputs before it, which override them. Otherwise a parameter hides an output, and another job gets only its own parameters. Default: true in edition 2027.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
@@ -1288,6 +1292,7 @@ extension Comments {
     carillon.v1.Job.priority The priority, from 1 (highest) to 9 (lowest). Default: 5.
     carillon.v1.Job.queue The queue in which the job's executions wait. Default: the queue named `default`.
     carillon.v1.Job.rate The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced.
+    carillon.v1.Job.reenter How many more times, up to 1000, the job may run for events that its own execution caused, directly or through other listeners. Default: 0.
     carillon.v1.Job.repeat_on_change Make a requeue repeat a completed step if its inputs then differ. Default: true in edition 2027.
     carillon.v1.Job.resources Resource limits for each attempt.
     carillon.v1.Job.retention How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here.

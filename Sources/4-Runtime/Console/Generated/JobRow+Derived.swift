@@ -113,6 +113,11 @@ extension FormRow<Job> {
     case "strict_outputs": optionalCheckbox(for: info, \.strictOutputs)
     case "repeat_on_change": optionalCheckbox(for: info, \.repeatOnChange)
     case "cleanup_scope": choice(for: info, \.cleanupScope)
+    case "event": text(for: info, \.event)
+    case "filter": text(for: info, \.filter)
+    case "coalesce": checkbox(for: info, \.coalesce)
+    case "reenter": number(for: info, \.reenter)
+    case "include_parts": optionalCheckbox(for: info, \.includeParts)
     default: nil
     }
   }

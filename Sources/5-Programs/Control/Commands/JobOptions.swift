@@ -59,7 +59,7 @@ enum JobOptions: FlagTable {
     case "steps":
       row.completion = Completion.steps
       row.help = StepFlags.help
-      row.read = { ["steps": .list(try $0.map { FieldValues(of: try StepFlags.step($0)) })] }
+      row.read = { ["steps": .list(try StepFlags.steps($0).map { FieldValues(of: $0) })] }
     case "target.wave", "target.wave_percent": row = FlowFlags.adapting(wave: row)
     case "target":
       row.completion = .list(["all", "one"])

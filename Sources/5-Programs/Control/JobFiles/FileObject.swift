@@ -160,8 +160,9 @@ struct FileObject {
 
   /// Returns the fields that this member sets, or nil if it is not a short form.
   private func shortForm(in type: MessageType) throws(Problem) -> FieldValues? {
-    if type.name == FlowStep.typeName, key == "undoes", json.text == "none" || json == .array([]) {
-      return ["undoes_nothing": .number(1)]
+    if type.name == FlowStep.typeName, key == "undoes" {
+      if json.text == "all" { return ["undoes_all": .number(1)] }
+      if json.text == "none" || json == .array([]) { return ["undoes_nothing": .number(1)] }
     }
     guard let path = ShortForm.paths[type.name]?[key], let field = type[path],
       json.objectMembers == nil || type[key] == nil

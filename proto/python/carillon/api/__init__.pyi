@@ -5077,6 +5077,11 @@ class Job(_Message):
     strict_outputs: _b.bool
     repeat_on_change: _b.bool
     cleanup_scope: _b.int
+    event: _b.str
+    filter: _b.str
+    coalesce: _b.bool
+    reenter: _b.int
+    include_parts: _b.bool
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -5156,6 +5161,11 @@ class Job(_Message):
         strict_outputs: _b.bool | None = ...,
         repeat_on_change: _b.bool | None = ...,
         cleanup_scope: _b.int | _b.str | None = ...,
+        event: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        coalesce: _b.bool | None = ...,
+        reenter: _b.int | None = ...,
+        include_parts: _b.bool | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,

@@ -66,6 +66,11 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "strict_outputs": "bool | None",
     "repeat_on_change": "bool | None",
     "cleanup_scope": "int | str | None",
+    "event": "str | None",
+    "filter": "str | None",
+    "coalesce": "bool | None",
+    "reenter": "int | None",
+    "include_parts": "bool | None",
 }, total=False)
 ScheduleKeywords = _t.TypedDict("ScheduleKeywords", {
     "cron": "str | None",

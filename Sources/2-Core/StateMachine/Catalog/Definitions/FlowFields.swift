@@ -91,14 +91,23 @@ extension ManifestValue<[FlowStep]> {
         step.retries = try item.number("retries").map { UInt32($0) }
         step.retryDelay = try item.duration("retryDelay", min: .zero)
         step.condition = try item.text("condition") ?? ""
-        let undone = (try? item.string("undoes")) == "none" ? [] : try item.texts("undoes")
+        let word = try? item.string("undoes")
+        let isAll = word == "all" && item.version.follows(.oneDefinitionLanguage)
+        let undone = isAll ? nil : word == "none" ? [] : try item.texts("undoes")
         step.undoes = undone ?? []
+        step.undoesAll = try item.flag("undoesAll") == true || isAll
         step.undoesNothing = try item.flag("undoesNothing") == true || undone == []
         (step.user, step.launcher) = (try item.text("user") ?? "", try item.text("launcher") ?? "")
         step.secrets = try ManifestValue<[SecretReference]>.secrets.read(item, "secrets") ?? []
         let variables = ManifestValue<[Label]>.variables
         step.environment = try variables.read(item, "environment") ?? []
         step.launcherOptions = try variables.read(item, "launcherOptions") ?? []
+        step.spread = try item.flag("spread")
+        step.shareWorkspace = try item.flag("shareWorkspace")
+        step.repeatOnChange = try item.flag("repeatOnChange")
+        step.retryScope =
+          try ManifestValue<FlowStep.RetryScope>.choice.read(item, "retryScope") ?? .unspecified
+        step.inputs = try variables.read(item, "inputs") ?? []
         return step
       }
     }
@@ -133,8 +142,10 @@ extension ManifestPart {
       since: .v10),
     ManifestKey(
       "forEach", .text(maximum: 1_024), "none",
-      "Run the step once for each item of the list at `/payload/KEY` or `/results/STEP/KEY`.",
-      since: .v10),
+      """
+      Run the step once for each item of the list at `/payload/KEY`, `/results/STEP/KEY` or \
+      `/outputs/STEP/NAME`. An output is a JSON list, or has one item on each line.
+      """, since: .v10),
     ManifestKey(
       "parallel", .number(0...Int64(FlowCheck.maxWidth)), "no limit",
       "The maximum number of the items of `forEach` that run at the same time.", since: .v10),
@@ -157,8 +168,11 @@ extension ManifestPart {
       "condition", .text(maximum: 1_024), "none",
       "A filter, such as `params.env = prod`. The step is skipped unless it matches.", since: .v11),
     ManifestKey(
-      "undoes", .texts, "all steps that it depends on",
-      "The steps whose work this cleanup step undoes, or `none` instead of the list.", since: .v11),
+      "undoes", .texts, "`all`; edition 2027 requires the key",
+      """
+      The steps whose work this cleanup step undoes. Instead of the list, write `none`, or `all` for \
+      all steps that it depends on.
+      """, since: .v11),
     ManifestKey("undoesNothing", .flag, "false", "The same as `undoes: none`.", since: .v11),
     ManifestKey(
       "user", .text(maximum: LaunchCheck.maxUserBytes), "the job's user",
@@ -174,6 +188,26 @@ extension ManifestPart {
       since: .v11),
     ManifestKey(
       "launcherOptions", .labels, "none", "Options for the command's launcher.", since: .v11),
+    ManifestKey("undoesAll", .flag, "false", "The same as `undoes: all`.", since: .v12),
+    ManifestKey(
+      "inputs", .labels, "none",
+      """
+      Values that the step receives under these names. Each comes from `outputs.STEP.NAME`, \
+      `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
+      """, since: .v12),
+    ManifestKey(
+      "spread", .flag, "false in edition 2027, unless the step's job chooses its own workers",
+      "Run the step and its items on any host that the flow's placement selects.", since: .v12),
+    ManifestKey(
+      "shareWorkspace", .flag, "false in edition 2027 for a job with steps",
+      "Let the step's job use the run's workspace, if both jobs have `workspace`.", since: .v12),
+    ManifestKey(
+      "repeatOnChange", .flag, "the job's setting",
+      "Make a requeue repeat this step if its inputs then differ.", since: .v12),
+    ManifestKey(
+      "retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "`flow` in edition 2027",
+      "Whether the `retries` of a step that runs a flow apply to that flow, or to each of its commands.",
+      since: .v12),
   ]
 }
 

@@ -27,6 +27,11 @@ struct CodeChange {
     return configs[0] != configs[1] || new.target.orEmpty != old.target.orEmpty
   }
 
+  /// A listener receives the payloads of events, so only those who may deploy one can select its events.
+  var affectsEvent: Bool { !new.event.isEmpty && new.event != old.event }
+
+  var affectsFilter: Bool { !new.event.isEmpty && !new.filter.utf8.elementsEqual(old.filter.utf8) }
+
   var affectsIsolation: Bool { old.isolation == .sandbox && new.isolation != .sandbox }
 
   var affectsResourcesNetwork: Bool {

@@ -10,7 +10,18 @@ enum StepFlags {
     \(FlowStep.optionForms). Can be repeated.
     """
 
-  static func step(_ text: String, for flag: String = "--step") throws -> FlowStep {
+  /// Parses the values of a flag. As in release 0.5.0, `undoes=all` names the step `all` if the flow
+  /// has one.
+  static func steps(_ texts: [String], for flag: String = "--step", beside others: [FlowStep] = [])
+    throws -> [FlowStep]
+  {
+    var steps = try texts.map { try step($0, for: flag) }
+    guard (steps + others).contains(where: { $0.name == "all" }) else { return steps }
+    for index in steps.indices where steps[index].undoesAll { steps[index].undoesText = "all," }
+    return steps
+  }
+
+  private static func step(_ text: String, for flag: String) throws -> FlowStep {
     var step: FlowStep
     do throws(FlowStep.TextError) {
       step = try FlowStep(parsing: text)
@@ -40,7 +51,7 @@ enum StepFlags {
         hint: "run 'clusterctl job get' to see the job's steps", status: .missing)
     }
     var steps = steps.filter { !names.contains($0.name) }
-    for new in try texts.map({ try step($0, for: "--set-step") }) {
+    for new in try Self.steps(texts, for: "--set-step", beside: steps) {
       if let index = steps.firstIndex(where: { $0.name == new.name }) {
         steps[index] = new
       } else {

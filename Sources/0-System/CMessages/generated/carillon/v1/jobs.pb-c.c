@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[78] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[83] =
 {
   {
     "name",
@@ -1344,6 +1344,66 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[78] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "event",
+    90,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, event),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    91,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "coalesce",
+    92,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, coalesce),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reenter",
+    93,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, reenter),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "include_parts",
+    94,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, include_parts_presence_case),
+    offsetof(Carillon__V1__Job, include_parts),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1351,6 +1411,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   43,   /* field[43] = bundle */
   32,   /* field[32] = child_policy */
   77,   /* field[77] = cleanup_scope */
+  80,   /* field[80] = coalesce */
   34,   /* field[34] = command */
   12,   /* field[12] = concurrency */
   9,   /* field[9] = config */
@@ -1364,12 +1425,15 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   71,   /* field[71] = edition */
   5,   /* field[5] = enabled */
   37,   /* field[37] = environment */
+  78,   /* field[78] = event */
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
+  79,   /* field[79] = filter */
   4,   /* field[4] = handler */
   63,   /* field[63] = health */
   1,   /* field[1] = id */
   64,   /* field[64] = import_record */
+  82,   /* field[82] = include_parts */
   33,   /* field[33] = indexed_labels */
   74,   /* field[74] = inherit_values */
   36,   /* field[36] = input */
@@ -1398,6 +1462,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   8,   /* field[8] = priority */
   7,   /* field[7] = queue */
   19,   /* field[19] = rate */
+  81,   /* field[81] = reenter */
   76,   /* field[76] = repeat_on_change */
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
@@ -1425,12 +1490,13 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
   { 80, 71 },
-  { 0, 78 }
+  { 90, 78 },
+  { 0, 83 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1440,10 +1506,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  78,
+  83,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  3,  carillon__v1__job__number_ranges,
+  4,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

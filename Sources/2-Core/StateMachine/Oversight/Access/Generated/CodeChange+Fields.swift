@@ -14,6 +14,8 @@ extension CodeChange {
     if affectsIsolation { return true }
     if affectsMaskingDefaults { return true }
     if affectsMaskingRules { return true }
+    if affectsEvent { return true }
+    if affectsFilter { return true }
     return old.code != new.code
   }
 }
