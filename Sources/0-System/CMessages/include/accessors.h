@@ -147,6 +147,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__audit_event(void) { return &carillon__v1__audit_event__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_request(void) { return &carillon__v1__list_audit_events_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_response(void) { return &carillon__v1__list_audit_events_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__operation__failed_run(void) { return &carillon__v1__operation__failed_run__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__operation__labels_entry(void) { return &carillon__v1__operation__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__operation(void) { return &carillon__v1__operation__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_operation_request(void) { return &carillon__v1__get_operation_request__descriptor; }

@@ -282,7 +282,8 @@ public struct Execution: WireMessage {
   public var module: String = ""
   /// What created the execution.
   public var origin: Execution.Origin = .unspecified
-  /// The scheduled run that the execution belongs to, if it comes from a schedule.
+  /// The scheduled run that the execution belongs to, if it comes from a schedule. If such a run only led
+  /// to the execution, through events or follow-ups, `schedule` is empty.
   public var due: DueTime? {
     get { dueBox?.value }
     set { dueBox = newValue.map { Box($0) } }
@@ -886,7 +887,7 @@ public struct DueTime: WireMessage {
   public var previousSuccessTime: Instant?
   /// Every run is slightly late. Compare `fire_time` with `due_time` instead.
   public var late: Bool = false
-  /// The ID of the backfill operation that created the execution, if there is one.
+  /// The ID of the backfill operation that created the scheduled run, if there is one.
   public var backfill: String = ""
 
   public init(schedule: String = "", scheduleVersion: UInt64 = 0, dueTime: Instant? = nil, jitteredTime: Instant? = nil, fireTime: Instant? = nil, grantTime: Instant? = nil, standsFor: UInt64 = 0, range: TimeRange? = nil, previousSuccessTime: Instant? = nil, late: Bool = false, backfill: String = "") {
@@ -2382,7 +2383,7 @@ public struct ExecutionChanges: WireMessage {
 extension Execution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -2819,7 +2820,7 @@ extension Execution: @unsafe ProtobufCBacked {
 extension FailedPart: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailedPart
   public static var typeName: String { "carillon.v1.FailedPart" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__failed_part()
   }
@@ -2881,7 +2882,7 @@ extension FailedPart: @unsafe ProtobufCBacked {
 extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -2947,7 +2948,7 @@ extension Waiting: @unsafe ProtobufCBacked {
 extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -3084,7 +3085,7 @@ extension Attempt: @unsafe ProtobufCBacked {
 extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -3169,7 +3170,7 @@ extension DueTime: @unsafe ProtobufCBacked {
 extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -3216,7 +3217,7 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
 extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -3290,7 +3291,7 @@ extension ApprovalState: @unsafe ProtobufCBacked {
 extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -3470,7 +3471,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
 extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -3532,7 +3533,7 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -3575,7 +3576,7 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
 extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -3618,7 +3619,7 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -3663,7 +3664,7 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -3742,7 +3743,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -3804,7 +3805,7 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -3843,7 +3844,7 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -3895,7 +3896,7 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
 extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
   }
@@ -3948,7 +3949,7 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -3990,7 +3991,7 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -4076,7 +4077,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeuePlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan
   public static var typeName: String { "carillon.v1.RequeuePlan" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan()
   }
@@ -4134,7 +4135,7 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
 extension RequeuePlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan__Part
   public static var typeName: String { "carillon.v1.RequeuePlan.Part" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan__part()
   }
@@ -4195,7 +4196,7 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -4255,7 +4256,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -4324,7 +4325,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -4368,7 +4369,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -4422,7 +4423,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -4488,7 +4489,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -4547,7 +4548,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -4613,7 +4614,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -4666,7 +4667,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -4748,7 +4749,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -4792,7 +4793,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -4834,7 +4835,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -4888,7 +4889,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -4938,7 +4939,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -5060,7 +5061,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -5107,7 +5108,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -5159,7 +5160,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(119) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -5203,7 +5204,7 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetRunPlanRequest
   public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
-  public static var rules: MessageRules { MessageRules(120) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
   }
@@ -5242,7 +5243,7 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
 extension PreviewRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewRunRequest
   public static var typeName: String { "carillon.v1.PreviewRunRequest" }
-  public static var rules: MessageRules { MessageRules(121) }
+  public static var rules: MessageRules { MessageRules(122) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
@@ -5291,7 +5292,7 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
 extension RunPlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan
   public static var typeName: String { "carillon.v1.RunPlan" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(123) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan()
   }
@@ -5360,7 +5361,7 @@ extension RunPlan: @unsafe ProtobufCBacked {
 extension RunPlan.Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Host
   public static var typeName: String { "carillon.v1.RunPlan.Host" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(124) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
   }
@@ -5408,7 +5409,7 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
 extension RunPlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Part
   public static var typeName: String { "carillon.v1.RunPlan.Part" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
   }
@@ -5539,7 +5540,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
 extension RunCommandRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunCommandRequest
   public static var typeName: String { "carillon.v1.RunCommandRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_command_request()
   }
@@ -5645,7 +5646,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionChangesRequest
   public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
   }
@@ -5684,7 +5685,7 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
 extension ExecutionChanges: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges
   public static var typeName: String { "carillon.v1.ExecutionChanges" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes()
   }
@@ -5744,7 +5745,7 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
 extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges__Change
   public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
   }

@@ -430,7 +430,7 @@ public struct ForgetHostResponse: WireMessage {
 extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host()
   }
@@ -566,7 +566,7 @@ extension Host: @unsafe ProtobufCBacked {
 extension Host.Work: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host__Work
   public static var typeName: String { "carillon.v1.Host.Work" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host__work()
   }
@@ -625,7 +625,7 @@ extension Host.Work: @unsafe ProtobufCBacked {
 extension HostConnection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HostConnection
   public static var typeName: String { "carillon.v1.HostConnection" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host_connection()
   }
@@ -686,7 +686,7 @@ extension HostConnection: @unsafe ProtobufCBacked {
 extension ConnectionTest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConnectionTest
   public static var typeName: String { "carillon.v1.ConnectionTest" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__connection_test()
   }
@@ -735,7 +735,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
 extension AddHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostRequest
   public static var typeName: String { "carillon.v1.AddHostRequest" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_request()
   }
@@ -799,7 +799,7 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
 extension AddHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostResponse
   public static var typeName: String { "carillon.v1.AddHostResponse" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_response()
   }
@@ -846,7 +846,7 @@ extension AddHostResponse: @unsafe ProtobufCBacked {
 extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_request()
   }
@@ -893,7 +893,7 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
 extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_response()
   }
@@ -955,7 +955,7 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
 extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_host_request()
   }
@@ -994,7 +994,7 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
 extension DrainHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainHostRequest
   public static var typeName: String { "carillon.v1.DrainHostRequest" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_host_request()
   }
@@ -1049,7 +1049,7 @@ extension DrainHostRequest: @unsafe ProtobufCBacked {
 extension ResumeHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeHostRequest
   public static var typeName: String { "carillon.v1.ResumeHostRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_host_request()
   }
@@ -1088,7 +1088,7 @@ extension ResumeHostRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainRequest
   public static var typeName: String { "carillon.v1.PreviewDrainRequest" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_request()
   }
@@ -1132,7 +1132,7 @@ extension PreviewDrainRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainResponse
   public static var typeName: String { "carillon.v1.PreviewDrainResponse" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_response()
   }
@@ -1194,7 +1194,7 @@ extension PreviewDrainResponse: @unsafe ProtobufCBacked {
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_request()
   }
@@ -1233,7 +1233,7 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_response()
   }

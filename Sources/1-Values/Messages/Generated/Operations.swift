@@ -90,11 +90,11 @@ public struct Operation: WireMessage {
   /// The state of an operation.
   public enum State: WireEnum {
     case unspecified
-    /// The operation is counting or processing items.
+    /// The operation is counting or processing items, or a backfill is waiting for its runs.
     case running
-    /// The operation has processed all items, although some of them may have failed.
+    /// The operation has processed all items. Some of them may have failed, except in a backfill.
     case succeeded
-    /// The operation could not continue. See `error`.
+    /// The operation could not continue, or a run of a backfill did not complete. See `error`.
     case failed
     /// The operation was stopped by CancelOperation.
     case cancelled
@@ -142,6 +142,27 @@ public struct Operation: WireMessage {
     public static let allCases: [Self] = [.unspecified, .running, .succeeded, .failed, .cancelled, .dryRun]
   }
 
+  /// A run of a backfill that did not complete.
+  public struct FailedRun: WireMessage {
+    /// The scheduled time of the run.
+    public var dueTime: Instant?
+    /// The ID of the execution.
+    public var execution: String = ""
+    /// The state in which the execution ended: FAILED, TIMEOUT, EXPIRED or CANCELLED.
+    public var state: String = ""
+    /// The ID of the requeue that has since completed the run, if there is one.
+    public var completedAs: String = ""
+
+    public init(dueTime: Instant? = nil, execution: String = "", state: String = "", completedAs: String = "") {
+      self.dueTime = dueTime
+      self.execution = execution
+      self.state = state
+      self.completedAs = completedAs
+    }
+
+    public init() {}
+  }
+
   /// The unique ID of the operation.
   public var id: String = ""
   /// The kind of action.
@@ -150,9 +171,11 @@ public struct Operation: WireMessage {
   public var state: Operation.State = .unspecified
   /// The number of items that the operation will process. It is a lower bound while `counting` is set.
   public var total: UInt64 = 0
-  /// The number of items that were processed successfully.
+  /// The number of items that were processed successfully. For a backfill, it is the number of runs that
+  /// completed.
   public var done: UInt64 = 0
-  /// The number of items that could not be processed.
+  /// The number of items that could not be processed. For a backfill, it is the number of runs that ended
+  /// without completing.
   public var failed: UInt64 = 0
   /// The number of items that were counted but had changed or been deleted before they were reached. For
   /// a backfill, it is the number of runs that the overlap policy skipped.
@@ -191,8 +214,15 @@ public struct Operation: WireMessage {
   public var priority: UInt32 = 0
   /// Human-readable warnings about the request that started the operation.
   public var warnings: [String] = []
+  /// The number of a backfill's runs that are waiting or running.
+  public var liveRuns: UInt64 = 0
+  /// The first 100 runs of a backfill that did not complete, in the order of their scheduled times.
+  public var failedRuns: [Operation.FailedRun] = []
+  /// The part of a backfill's range whose runs were not started, because the backfill stopped early. A
+  /// backfill of this range resumes it.
+  public var remainingRange: TimeRange?
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = []) {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: TimeSpan? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = [], liveRuns: UInt64 = 0, failedRuns: [Operation.FailedRun] = [], remainingRange: TimeRange? = nil) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -217,6 +247,9 @@ public struct Operation: WireMessage {
     self.range = range
     self.priority = priority
     self.warnings = warnings
+    self.liveRuns = liveRuns
+    self.failedRuns = failedRuns
+    self.remainingRange = remainingRange
   }
 
   public init() {}
@@ -353,6 +386,13 @@ extension Operation: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    self.liveRuns = unsafe c.pointee.live_runs
+    if unsafe c.pointee.n_failed_runs > 0 {
+      self.failedRuns = try unsafe Reading.messages(c.pointee.n_failed_runs, c.pointee.failed_runs, "failed_runs")
+    }
+    if unsafe c.pointee.remaining_range != nil {
+      self.remainingRange = try unsafe Reading.message(c.pointee.remaining_range, "remaining_range")
+    }
   }
 
   @inline(never)
@@ -419,6 +459,14 @@ extension Operation: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    unsafe c.pointee.live_runs = liveRuns
+    if !failedRuns.isEmpty {
+      unsafe c.pointee.n_failed_runs = failedRuns.count
+      unsafe c.pointee.failed_runs = Writing.messages(failedRuns)
+    }
+    if let remainingRange {
+      unsafe c.pointee.remaining_range = Writing.message(remainingRange)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -447,6 +495,63 @@ extension Operation: @unsafe ProtobufCBacked {
     writer.field("range", range)
     writer.field("priority", priority)
     writer.field("warnings", warnings)
+    writer.field("liveRuns", liveRuns)
+    writer.field("failedRuns", failedRuns)
+    writer.field("remainingRange", remainingRange)
+    writer.endObject()
+  }
+}
+
+extension Operation.FailedRun: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Operation__FailedRun
+  public static var typeName: String { "carillon.v1.Operation.FailedRun" }
+  public static var rules: MessageRules { MessageRules(77) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__operation__failed_run()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.state.len > 0 { self.state = try unsafe Reading.text(c.pointee.state, "state") }
+    if unsafe c.pointee.completed_as.len > 0 { self.completedAs = try unsafe Reading.text(c.pointee.completed_as, "completed_as") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__operation__failed_run__init(c)
+    if let dueTime {
+      unsafe c.pointee.due_time = Writing.instant(dueTime)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !state.isEmpty {
+      unsafe c.pointee.state = Writing.bytes(state)
+    }
+    if !completedAs.isEmpty {
+      unsafe c.pointee.completed_as = Writing.bytes(completedAs)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("dueTime", dueTime)
+    writer.field("execution", execution)
+    writer.field("state", state)
+    writer.field("completedAs", completedAs)
     writer.endObject()
   }
 }
@@ -454,7 +559,7 @@ extension Operation: @unsafe ProtobufCBacked {
 extension GetOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_operation_request()
   }
@@ -493,7 +598,7 @@ extension GetOperationRequest: @unsafe ProtobufCBacked {
 extension ListOperationsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_request()
   }
@@ -545,7 +650,7 @@ extension ListOperationsRequest: @unsafe ProtobufCBacked {
 extension ListOperationsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_response()
   }
@@ -607,7 +712,7 @@ extension ListOperationsResponse: @unsafe ProtobufCBacked {
 extension CancelOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_operation_request()
   }
@@ -646,7 +751,7 @@ extension CancelOperationRequest: @unsafe ProtobufCBacked {
 extension WaitOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__wait_operation_request()
   }

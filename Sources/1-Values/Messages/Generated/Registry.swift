@@ -347,6 +347,7 @@ public enum Registry {
     OpenSessionRequest.self,
     OpenSessionResponse.self,
     Operation.self,
+    Operation.FailedRun.self,
     Pause.self,
     PauseConsumerRequest.self,
     PauseQueueRequest.self,

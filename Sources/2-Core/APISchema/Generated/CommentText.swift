@@ -196,6 +196,7 @@ extension Comments {
     carillon.v1.BackfillScheduleRequest.rate Limits the backfill to `permits` runs in each `period`.
     carillon.v1.BackfillScheduleRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.BackfillScheduleRequest.skip The ID of a `Skip` whose runs are started. Use this field instead of `range`.
+    carillon.v1.BackfillScheduleRequest.stop_on_failure If true, the backfill starts no more runs after one has ended without completing. A schedule's `pause_on_failure` has the same effect.
     carillon.v1.BackfillScheduleRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.Binding Grants a role to a principal. The role applies to a record only if the record matches each of `modules`, `names` and `queues` that is not empty.
     carillon.v1.Binding.Quota Limits that each node enforces separately. 0 means no limit. If a principal has several bindings, the lowest limit applies.
@@ -648,7 +649,7 @@ extension Comments {
     carillon.v1.DrainWorkerRequest.undo If true, the drain is cancelled and the worker receives work again.
     carillon.v1.DrainWorkerRequest.worker A session ID or a worker's name, as in `GetWorkerRequest`.
     carillon.v1.DueTime The scheduled run that an execution belongs to.
-    carillon.v1.DueTime.backfill The ID of the backfill operation that created the execution, if there is one.
+    carillon.v1.DueTime.backfill The ID of the backfill operation that created the scheduled run, if there is one.
     carillon.v1.DueTime.due_time The scheduled time.
     carillon.v1.DueTime.fire_time When the cluster created the execution.
     carillon.v1.DueTime.grant_time When the cluster granted the lease. It is set only in a lease.
@@ -827,7 +828,7 @@ extension Comments {
     carillon.v1.Execution.dead_letter Whether the execution has failed permanently and has been neither requeued nor discarded.
     carillon.v1.Execution.dedup_key The deduplication key.
     carillon.v1.Execution.disposition What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only if the rule took effect.
-    carillon.v1.Execution.due The scheduled run that the execution belongs to, if it comes from a schedule.
+    carillon.v1.Execution.due The scheduled run that the execution belongs to, if it comes from a schedule. If such a run only led to the execution, through events or follow-ups, `schedule` is empty.
     carillon.v1.Execution.due_time When the execution was first eligible to start.
     carillon.v1.Execution.duration The duration of the last attempt, once the execution has ended.
     carillon.v1.Execution.end_reason A machine-readable reason why the execution ended, such as `POISONED` or `RESULT_TOO_LARGE`. It supplements `error`.
@@ -1932,22 +1933,30 @@ extension Comments {
     carillon.v1.OpenSessionRequest.hello The description of the worker.
     carillon.v1.OpenSessionResponse.welcome The session.
     carillon.v1.Operation A bulk action on many executions, scheduled runs or events. It first counts the matching items and then processes them in steps, and it survives a change of leader.
+    carillon.v1.Operation.FailedRun A run of a backfill that did not complete.
+    carillon.v1.Operation.FailedRun.completed_as The ID of the requeue that has since completed the run, if there is one.
+    carillon.v1.Operation.FailedRun.due_time The scheduled time of the run.
+    carillon.v1.Operation.FailedRun.execution The ID of the execution.
+    carillon.v1.Operation.FailedRun.state The state in which the execution ended: FAILED, TIMEOUT, EXPIRED or CANCELLED.
     carillon.v1.Operation.cancelled_by The principal that cancelled the operation.
     carillon.v1.Operation.counting Whether the operation is still counting items. No item is processed until the count is finished.
     carillon.v1.Operation.create_time When the operation was created.
     carillon.v1.Operation.creator The principal that started the operation, and with whose permissions it acts.
     carillon.v1.Operation.description A human-readable description of the action, in one sentence.
-    carillon.v1.Operation.done The number of items that were processed successfully.
+    carillon.v1.Operation.done The number of items that were processed successfully. For a backfill, it is the number of runs that completed.
     carillon.v1.Operation.end_time When the operation ended.
     carillon.v1.Operation.error The reason why the operation failed or is waiting.
     carillon.v1.Operation.estimate The estimated time until the operation ends.
-    carillon.v1.Operation.failed The number of items that could not be processed.
+    carillon.v1.Operation.failed The number of items that could not be processed. For a backfill, it is the number of runs that ended without completing.
+    carillon.v1.Operation.failed_runs The first 100 runs of a backfill that did not complete, in the order of their scheduled times.
     carillon.v1.Operation.id The unique ID of the operation.
     carillon.v1.Operation.item_errors The errors of the first ten items that failed.
     carillon.v1.Operation.kind The kind of action.
     carillon.v1.Operation.labels Operations have no labels. Use `kind`, `subject` and `creator`.
+    carillon.v1.Operation.live_runs The number of a backfill's runs that are waiting or running.
     carillon.v1.Operation.priority The new priority, if the kind is REPRIORITIZE.
     carillon.v1.Operation.range The time range of a backfill, or of a replay by time.
+    carillon.v1.Operation.remaining_range The part of a backfill's range whose runs were not started, because the backfill stopped early. A backfill of this range resumes it.
     carillon.v1.Operation.selection The selection in the request.
     carillon.v1.Operation.skipped The number of items that were counted but had changed or been deleted before they were reached. For a backfill, it is the number of runs that the overlap policy skipped.
     carillon.v1.Operation.state The current state.
@@ -2371,7 +2380,7 @@ extension Comments {
     carillon.v1.Schedule.next_run_time Output only. The time of the next scheduled run.
     carillon.v1.Schedule.overlap What happens at a scheduled time while an earlier execution is still live. The default is SKIP.
     carillon.v1.Schedule.pause Output only. Who paused the schedule, when and why. It is absent unless the schedule is paused.
-    carillon.v1.Schedule.pause_on_failure If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.Schedule.pause_on_failure If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead.
     carillon.v1.Schedule.payload The input of each execution.
     carillon.v1.Schedule.priority The priority, from 1 (highest) to 9 (lowest). The default is the job's priority.
     carillon.v1.Schedule.queue The queue for the schedule's executions. The default is the job's queue.

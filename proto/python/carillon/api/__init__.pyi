@@ -998,6 +998,17 @@ class Operation(_Message):
     FAILED: _b.int
     CANCELLED: _b.int
     DRY_RUN: _b.int
+    class FailedRun(_Message):
+        due_time: _timestamp.Timestamp
+        execution: _b.str
+        state: _b.str
+        completed_as: _b.str
+        def __init__(_self, *,
+            due_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            execution: _b.str | None = ...,
+            state: _b.str | None = ...,
+            completed_as: _b.str | None = ...,
+        ) -> None: ...
     id: _b.str
     kind: _b.int
     state: _b.int
@@ -1021,6 +1032,9 @@ class Operation(_Message):
     range: _api.TimeRange
     priority: _b.int
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    live_runs: _b.int
+    failed_runs: _containers.RepeatedCompositeFieldContainer[_api.Operation.FailedRun]
+    remaining_range: _api.TimeRange
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -1045,6 +1059,9 @@ class Operation(_Message):
         range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
         priority: _b.int | None = ...,
         warnings: _t.Iterable[_b.str] | None = ...,
+        live_runs: _b.int | None = ...,
+        failed_runs: _t.Iterable[_api.Operation.FailedRun | _b.dict[_b.str, _t.Any]] | None = ...,
+        remaining_range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class GetOperationRequest(_Message):
     operation: _b.str
@@ -2346,6 +2363,7 @@ class BackfillScheduleRequest(_Message):
     rate: _api.RateLimit
     validate_only: _b.bool
     skip: _b.str
+    stop_on_failure: _b.bool
     def __init__(_self, *,
         schedule: _b.str | None = ...,
         range: _api.TimeRange | _b.dict[_b.str, _t.Any] | None = ...,
@@ -2353,6 +2371,7 @@ class BackfillScheduleRequest(_Message):
         rate: _api.RateLimit | _b.dict[_b.str, _t.Any] | None = ...,
         validate_only: _b.bool | None = ...,
         skip: _b.str | None = ...,
+        stop_on_failure: _b.bool | None = ...,
     ) -> None: ...
 class PreviewScheduleRequest(_Message):
     schedule: _b.str

@@ -7,6 +7,12 @@
 #endif
 
 #include "carillon/v1/operations.pb-c.h"
+void   carillon__v1__operation__failed_run__init
+                     (Carillon__V1__Operation__FailedRun         *message)
+{
+  static const Carillon__V1__Operation__FailedRun init_value = CARILLON__V1__OPERATION__FAILED_RUN__INIT;
+  *message = init_value;
+}
 void   carillon__v1__operation__labels_entry__init
                      (Carillon__V1__Operation__LabelsEntry         *message)
 {
@@ -49,6 +55,83 @@ void   carillon__v1__wait_operation_request__init
   static const Carillon__V1__WaitOperationRequest init_value = CARILLON__V1__WAIT_OPERATION_REQUEST__INIT;
   *message = init_value;
 }
+static const ProtobufCFieldDescriptor carillon__v1__operation__failed_run__field_descriptors[4] =
+{
+  {
+    "due_time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation__FailedRun, due_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation__FailedRun, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation__FailedRun, state),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "completed_as",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation__FailedRun, completed_as),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__operation__failed_run__field_indices_by_name[] = {
+  3,   /* field[3] = completed_as */
+  0,   /* field[0] = due_time */
+  1,   /* field[1] = execution */
+  2,   /* field[2] = state */
+};
+static const ProtobufCIntRange carillon__v1__operation__failed_run__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__operation__failed_run__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Operation.FailedRun",
+  "FailedRun",
+  "Carillon__V1__Operation__FailedRun",
+  "carillon.v1",
+  sizeof(Carillon__V1__Operation__FailedRun),
+  4,
+  carillon__v1__operation__failed_run__field_descriptors,
+  carillon__v1__operation__failed_run__field_indices_by_name,
+  1,  carillon__v1__operation__failed_run__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__operation__failed_run__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor carillon__v1__operation__labels_entry__field_descriptors[2] =
 {
   {
@@ -182,7 +265,7 @@ const ProtobufCEnumDescriptor carillon__v1__operation__state__descriptor =
   carillon__v1__operation__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[24] =
+static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[27] =
 {
   {
     "id",
@@ -472,6 +555,42 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "live_runs",
+    29,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, live_runs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failed_runs",
+    30,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Operation, n_failed_runs),
+    offsetof(Carillon__V1__Operation, failed_runs),
+    &carillon__v1__operation__failed_run__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "remaining_range",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, remaining_range),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   20,   /* field[20] = cancelled_by */
@@ -484,12 +603,15 @@ static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   8,   /* field[8] = error */
   16,   /* field[16] = estimate */
   5,   /* field[5] = failed */
+  25,   /* field[25] = failed_runs */
   0,   /* field[0] = id */
   9,   /* field[9] = item_errors */
   1,   /* field[1] = kind */
   13,   /* field[13] = labels */
+  24,   /* field[24] = live_runs */
   22,   /* field[22] = priority */
   21,   /* field[21] = range */
+  26,   /* field[26] = remaining_range */
   17,   /* field[17] = selection */
   6,   /* field[6] = skipped */
   2,   /* field[2] = state */
@@ -503,7 +625,7 @@ static const ProtobufCIntRange carillon__v1__operation__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 16, 11 },
-  { 0, 24 }
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
 {
@@ -513,7 +635,7 @@ const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
   "Carillon__V1__Operation",
   "carillon.v1",
   sizeof(Carillon__V1__Operation),
-  24,
+  27,
   carillon__v1__operation__field_descriptors,
   carillon__v1__operation__field_indices_by_name,
   2,  carillon__v1__operation__number_ranges,

@@ -2217,7 +2217,7 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__forecast_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__field_descriptors[7] =
 {
   {
     "schedule",
@@ -2291,6 +2291,18 @@ static const ProtobufCFieldDescriptor carillon__v1__backfill_schedule_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "stop_on_failure",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__BackfillScheduleRequest, stop_on_failure),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__backfill_schedule_request__field_indices_by_name[] = {
   2,   /* field[2] = overlap */
@@ -2298,12 +2310,13 @@ static const unsigned carillon__v1__backfill_schedule_request__field_indices_by_
   3,   /* field[3] = rate */
   0,   /* field[0] = schedule */
   5,   /* field[5] = skip */
+  6,   /* field[6] = stop_on_failure */
   4,   /* field[4] = validate_only */
 };
 static const ProtobufCIntRange carillon__v1__backfill_schedule_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__backfill_schedule_request__descriptor =
 {
@@ -2313,7 +2326,7 @@ const ProtobufCMessageDescriptor carillon__v1__backfill_schedule_request__descri
   "Carillon__V1__BackfillScheduleRequest",
   "carillon.v1",
   sizeof(Carillon__V1__BackfillScheduleRequest),
-  6,
+  7,
   carillon__v1__backfill_schedule_request__field_descriptors,
   carillon__v1__backfill_schedule_request__field_indices_by_name,
   1,  carillon__v1__backfill_schedule_request__number_ranges,

@@ -20,6 +20,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Operation Carillon__V1__Operation;
+typedef struct Carillon__V1__Operation__FailedRun Carillon__V1__Operation__FailedRun;
 typedef struct Carillon__V1__Operation__LabelsEntry Carillon__V1__Operation__LabelsEntry;
 typedef struct Carillon__V1__GetOperationRequest Carillon__V1__GetOperationRequest;
 typedef struct Carillon__V1__ListOperationsRequest Carillon__V1__ListOperationsRequest;
@@ -55,6 +56,19 @@ typedef enum _Carillon__V1__Operation__State {
 } Carillon__V1__Operation__State;
 
 /* --- messages --- */
+
+struct  Carillon__V1__Operation__FailedRun
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *due_time;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData state;
+  ProtobufCBinaryData completed_as;
+};
+#define CARILLON__V1__OPERATION__FAILED_RUN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__failed_run__descriptor) \
+    , NULL, {0,NULL}, {0,NULL}, {0,NULL} }
+
 
 struct  Carillon__V1__Operation__LabelsEntry
 {
@@ -97,10 +111,14 @@ struct  Carillon__V1__Operation
   uint32_t priority;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  uint64_t live_runs;
+  size_t n_failed_runs;
+  Carillon__V1__Operation__FailedRun **failed_runs;
+  Carillon__V1__TimeRange *remaining_range;
 };
 #define CARILLON__V1__OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__descriptor) \
-    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL }
+    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0, 0,NULL, NULL }
 
 
 struct  Carillon__V1__GetOperationRequest
@@ -161,6 +179,9 @@ struct  Carillon__V1__WaitOperationRequest
     , {0,NULL} }
 
 
+/* Carillon__V1__Operation__FailedRun methods */
+void   carillon__v1__operation__failed_run__init
+                     (Carillon__V1__Operation__FailedRun         *message);
 /* Carillon__V1__Operation__LabelsEntry methods */
 void   carillon__v1__operation__labels_entry__init
                      (Carillon__V1__Operation__LabelsEntry         *message);
@@ -184,6 +205,9 @@ void   carillon__v1__wait_operation_request__init
                      (Carillon__V1__WaitOperationRequest         *message);
 /* --- per-message closures --- */
 
+typedef void (*Carillon__V1__Operation__FailedRun_Closure)
+                 (const Carillon__V1__Operation__FailedRun *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Operation__LabelsEntry_Closure)
                  (const Carillon__V1__Operation__LabelsEntry *message,
                   void *closure_data);
@@ -212,6 +236,7 @@ typedef void (*Carillon__V1__WaitOperationRequest_Closure)
 /* --- descriptors --- */
 
 extern const ProtobufCMessageDescriptor carillon__v1__operation__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__operation__failed_run__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__operation__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__operation__kind__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__operation__state__descriptor;

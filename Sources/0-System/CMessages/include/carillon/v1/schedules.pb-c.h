@@ -423,10 +423,11 @@ struct  Carillon__V1__BackfillScheduleRequest
   Carillon__V1__RateLimit *rate;
   protobuf_c_boolean validate_only;
   ProtobufCBinaryData skip;
+  protobuf_c_boolean stop_on_failure;
 };
 #define CARILLON__V1__BACKFILL_SCHEDULE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__backfill_schedule_request__descriptor) \
-    , {0,NULL}, NULL, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, NULL, 0, {0,NULL} }
+    , {0,NULL}, NULL, CARILLON__V1__SCHEDULE__OVERLAP__OVERLAP_UNSPECIFIED, NULL, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__PreviewScheduleRequest
