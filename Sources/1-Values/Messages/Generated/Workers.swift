@@ -181,11 +181,14 @@ public struct Launch: WireMessage {
   /// The parameters of the enclosing flows that the attempt receives in `environment`. The worker fails the
   /// attempt unless the values satisfy their schemas.
   public var inheritedValues: [InheritedValues] = []
+  /// Whether the attempt is a command step that has left its run's workspace. It starts in an empty
+  /// directory, and has no `$CARILLON_WORKSPACE`.
+  public var outsideWorkspace: Bool = false
   /// The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it
   /// is empty, the worker chooses one.
   public var launchId: String = ""
 
-  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], idempotencyKey: String = "", reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false, inheritedValues: [InheritedValues] = [], launchId: String = "") {
+  public init(command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], launcher: String = "", launcherOptions: [Label] = [], idempotencyKey: String = "", reuse: Bool = false, jobId: String = "", parameterSchema: Bytes = [], flowParameterSchemas: [String] = [], workspace: Bool = false, sharedWorkspace: SharedWorkspace? = nil, collectOutputs: Bool = false, inheritedValues: [InheritedValues] = [], outsideWorkspace: Bool = false, launchId: String = "") {
     self.command = command
     self.shell = shell
     self.input = input
@@ -207,6 +210,7 @@ public struct Launch: WireMessage {
     self.workspace = workspace
     self.collectOutputs = collectOutputs
     self.inheritedValues = inheritedValues
+    self.outsideWorkspace = outsideWorkspace
     self.launchId = launchId
     self.sharedWorkspaceBox = sharedWorkspace.map { Box($0) }
   }
@@ -2072,6 +2076,7 @@ extension Launch: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_inherited_values > 0 {
       self.inheritedValues = try unsafe Reading.messages(c.pointee.n_inherited_values, c.pointee.inherited_values, "inherited_values")
     }
+    self.outsideWorkspace = unsafe c.pointee.outside_workspace != 0
     if unsafe c.pointee.launch_id.len > 0 { self.launchId = try unsafe Reading.text(c.pointee.launch_id, "launch_id") }
   }
 
@@ -2146,6 +2151,7 @@ extension Launch: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_inherited_values = inheritedValues.count
       unsafe c.pointee.inherited_values = Writing.messages(inheritedValues)
     }
+    unsafe c.pointee.outside_workspace = outsideWorkspace ? 1 : 0
     if !launchId.isEmpty {
       unsafe c.pointee.launch_id = Writing.bytes(launchId)
     }
@@ -2175,6 +2181,7 @@ extension Launch: @unsafe ProtobufCBacked {
     writer.field("sharedWorkspace", sharedWorkspace)
     writer.field("collectOutputs", collectOutputs)
     writer.field("inheritedValues", inheritedValues)
+    writer.field("outsideWorkspace", outsideWorkspace)
     writer.field("launchId", launchId)
     writer.endObject()
   }

@@ -1435,6 +1435,7 @@ extension Comments {
     carillon.v1.Launch.inherited_values The parameters of the enclosing flows that the attempt receives in `environment`. The worker fails the attempt unless the values satisfy their schemas.
     carillon.v1.Launch.job_id The ID of the job, if `reuse` is set. A job must not get the process of a deleted job of the same name.
     carillon.v1.Launch.launch_id The name under which the launcher starts and stops the attempt's work: 32 hexadecimal digits. If it is empty, the worker chooses one.
+    carillon.v1.Launch.outside_workspace Whether the attempt is a command step that has left its run's workspace. It starts in an empty directory, and has no `$CARILLON_WORKSPACE`.
     carillon.v1.Launch.parameter_schema The job's payload schema, if it has parameters. The worker validates the payload against it, and sets a variable for each top-level property that has `"x-variable": true`.
     carillon.v1.Launch.shared_workspace The workspace of the attempt's run. If it is absent although `workspace` is set, the attempt gets an empty directory of its own.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.

@@ -2628,6 +2628,7 @@ class Launch(_Message):
     shared_workspace: _api.SharedWorkspace
     collect_outputs: _b.bool
     inherited_values: _containers.RepeatedCompositeFieldContainer[_api.InheritedValues]
+    outside_workspace: _b.bool
     launch_id: _b.str
     def __init__(_self, *,
         command: _b.str | None = ...,
@@ -2652,6 +2653,7 @@ class Launch(_Message):
         shared_workspace: _api.SharedWorkspace | _b.dict[_b.str, _t.Any] | None = ...,
         collect_outputs: _b.bool | None = ...,
         inherited_values: _t.Iterable[_api.InheritedValues | _b.dict[_b.str, _t.Any]] | None = ...,
+        outside_workspace: _b.bool | None = ...,
         launch_id: _b.str | None = ...,
     ) -> None: ...
 class StopOrder(_Message):

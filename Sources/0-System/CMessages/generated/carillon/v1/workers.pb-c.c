@@ -1008,7 +1008,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__launcher_options_entry__d
   (ProtobufCMessageInit) carillon__v1__launch__launcher_options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[24] =
 {
   {
     "command",
@@ -1263,6 +1263,18 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[23
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "outside_workspace",
+    37,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, outside_workspace),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "launch_id",
     40,
     PROTOBUF_C_LABEL_NONE,
@@ -1293,15 +1305,16 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   4,   /* field[4] = directory */
   3,   /* field[3] = environment */
   16,   /* field[16] = flow_parameter_schemas */
-  22,   /* field[22] = idempotency_key */
+  23,   /* field[23] = idempotency_key */
   20,   /* field[20] = inherited_values */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
   14,   /* field[14] = job_id */
   9,   /* field[9] = keep_background */
-  21,   /* field[21] = launch_id */
+  22,   /* field[22] = launch_id */
   11,   /* field[11] = launcher */
   12,   /* field[12] = launcher_options */
+  21,   /* field[21] = outside_workspace */
   15,   /* field[15] = parameter_schema */
   13,   /* field[13] = reuse */
   18,   /* field[18] = shared_workspace */
@@ -1319,9 +1332,9 @@ static const ProtobufCIntRange carillon__v1__launch__number_ranges[7 + 1] =
   { 20, 15 },
   { 30, 17 },
   { 35, 19 },
-  { 40, 21 },
-  { 50, 22 },
-  { 0, 23 }
+  { 40, 22 },
+  { 50, 23 },
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1331,7 +1344,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  23,
+  24,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
   7,  carillon__v1__launch__number_ranges,

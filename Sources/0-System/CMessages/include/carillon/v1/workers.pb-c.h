@@ -258,11 +258,12 @@ struct  Carillon__V1__Launch
   protobuf_c_boolean collect_outputs;
   size_t n_inherited_values;
   Carillon__V1__InheritedValues **inherited_values;
+  protobuf_c_boolean outside_workspace;
   ProtobufCBinaryData launch_id;
 };
 #define CARILLON__V1__LAUNCH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, 0, 0,NULL, {0,NULL}, 0,NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL, 0, 0,NULL, 0, {0,NULL} }
 
 
 struct  Carillon__V1__StopOrder__CurrentOptionsEntry
