@@ -25,6 +25,8 @@ extension FlowNode {
     case failed = "FAILED"
     /// The node is a step that has failed and is allowed to.
     case failedAllowed = "FAILED_ALLOWED"
+    /// The node has failed, and an operator has let the run continue without it.
+    case treatedAsDone = "TREATED_AS_DONE"
     case away = "AWAY"
     case cancelled = "CANCELLED"
     case running = "RUNNING"
@@ -35,6 +37,7 @@ extension FlowNode {
   }
 
   public var phase: Phase {
+    if treatedAsDone { return .treatedAsDone }
     guard !skipped, let execution else { return .skipped }
     switch execution.state {
     case .completed: return .completed
@@ -72,6 +75,13 @@ extension FlowNode {
     }
   }
 
+  /// Where the node ran or runs its command steps, unless its name already says so.
+  public var hostText: String? {
+    guard let execution, itemNumber > 0 || !step.isEmpty || host.isEmpty else { return nil }
+    return execution.runHostText
+      ?? (execution.workerHost.isEmpty ? nil : "on \(execution.workerHost)")
+  }
+
   /// The words for the conditions of a step, such as `always` and `may fail`.
   public var conditions: [String] {
     [(runsAlways, "always"), (runsOnFailure, "on failure"), (allowFailure, "may fail")]
@@ -87,7 +97,7 @@ extension [FlowNode] {
     return filter { node in
       if node.unmetCondition != nil { return false }
       guard node.skipped, node.runsOnFailure || node.needs.contains(where: idle.contains) else {
-        return node.phase != .completed && node.phase != .failedAllowed
+        return ![.completed, .failedAllowed, .treatedAsDone].contains(node.phase)
       }
       idle.insert(node.step)
       return false
@@ -112,6 +122,13 @@ extension Execution {
   /// Whether the execution is a flow that has begun, and whose job is now disabled or frozen.
   public var isPausedFlow: Bool {
     state == .blocked && startTime != nil && [.jobDisabled, .frozen].contains(waiting?.reason)
+  }
+}
+
+extension Label {
+  /// The pair with a value of several lines written as a JSON string.
+  public var onOneLine: Label {
+    value.utf8.contains(0x0A) ? Label(key, JSON.string(value).encoded) : self
   }
 }
 

@@ -4,6 +4,17 @@ extension Job {
 
   public var isCommand: Bool { !command.isEmpty }
 
+  /// Whether `stopOnError` applies to the command: it has several lines, and a POSIX shell runs it.
+  public var hasShellLines: Bool {
+    let text = command.utf8
+    guard text.contains(0x0A), !text.starts(with: "#!".utf8), launcher != "http" else {
+      return false
+    }
+    let shells: [Substring] = ["sh", "ash", "bash", "dash", "ksh", "ksh93", "mksh", "yash", "zsh"]
+    return shells.contains(shell.split(separator: "/").last ?? "sh")
+      && text.split(separator: 0x0A).count { $0.contains { $0 > 0x20 } } > 1
+  }
+
   /// The settings for starting the job's process, or nil if the job has none.
   public var launch: Launch? {
     var launch = Launch(copying: self)

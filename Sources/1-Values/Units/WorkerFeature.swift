@@ -18,6 +18,8 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case reuse
   /// The worker can keep a directory that the parts of a run share.
   case workspace
+  /// The worker validates `Launch.inherited_values`. The leader does so for other workers.
+  case inheritedValues = "inherited-values"
 
   // The resource limits that the worker's host enforces.
   case memory

@@ -25,7 +25,7 @@ extension Lease {
         "the payload has the form of an event, but no event started this execution: "
           + "give only the values for the parameters of job '\(job)'")
     }
-    let values = try validValues(of: own, for: "job '\(job)'")
+    let values = try validValues(of: own, own.values(in: payload), for: "job '\(job)'")
     try validateValuesOfFlows()
     // A deploy can add a parameter to a job to which an operator has added a variable.
     var settings = Job()
@@ -40,23 +40,36 @@ extension Lease {
   /// A job without parameters gets its schema only if the payload is an item of a list.
   private func validateItem() throws(InvalidParameters) {
     guard let source = launch?.parameterSchema, !source.isEmpty else { return }
-    var budget = WorkBudget(units: 100_000_000)
-    let found = try? Schema(parsing: source).mismatches(of: JSON(parsing: payload), budget: &budget)
-    guard found?.isEmpty != true else { return }
-    let detail = found.map(Self.text) ?? "the payload schema cannot be enforced: simplify it"
+    guard let detail = Self.problem(of: payload, under: source) else { return }
     throw InvalidParameters("for job '\(job)', \(detail)", noun: "item")
   }
 
+  private static func problem(of json: Bytes, under source: Bytes) -> String? {
+    var budget = WorkBudget(units: 100_000_000)
+    let found = try? Schema(parsing: source).mismatches(of: JSON(parsing: json), budget: &budget)
+    guard let found else { return "the payload schema cannot be enforced: simplify it" }
+    return found.isEmpty ? nil : text(of: found)
+  }
+
   private func validateValuesOfFlows() throws(InvalidParameters) {
+    var owner: String { "the flow that runs job '\(job)'" }
     for schema in launch?.flowParameterSchemas ?? [] {
       guard let flow = JobParameters(schema: Bytes(schema.utf8)) else { continue }
-      _ = try validValues(of: flow, for: "the flow that runs job '\(job)'")
+      _ = try validValues(of: flow, flow.values(in: payload), for: owner)
+    }
+    for inherited in launch?.inheritedValues ?? [] {
+      if let flow = JobParameters(schema: inherited.schema) {
+        _ = try validValues(of: flow, JobParameters.members(of: inherited.values), for: owner)
+      } else if let detail = Self.problem(of: inherited.values, under: inherited.schema) {
+        throw InvalidParameters("for \(owner), \(detail)")
+      }
     }
   }
 
-  private func validValues(of parameters: JobParameters, for owner: String)
-    throws(InvalidParameters) -> [JSON.Member]
-  {
+  /// - Parameter values: nil if the payload is not a JSON object.
+  private func validValues(
+    of parameters: JobParameters, _ values: [JSON.Member]?, for owner: String
+  ) throws(InvalidParameters) -> [JSON.Member] {
     let schema: ParameterSchema
     do throws(SchemaError) {
       schema = ParameterSchema(parameters, try Schema(parsing: parameters.source))
@@ -64,7 +77,7 @@ extension Lease {
     } catch {
       throw InvalidParameters("in the payload schema of \(owner): \(error.message)")
     }
-    guard let values = parameters.values(in: payload) else {
+    guard let values else {
       throw InvalidParameters("the payload of \(owner) must be a JSON object without repeated keys")
     }
     var budget = WorkBudget(units: 100_000_000)

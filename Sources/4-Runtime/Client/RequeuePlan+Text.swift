@@ -3,14 +3,55 @@ package import Messages
 extension RequeuePlan {
   /// Returns why a part runs or is kept, as `clusterctl` and the console show it.
   package func explanation(of part: Part) -> String {
-    guard part.reason == .undone || part.reason == .possiblyUndone else { return part.explanation }
-    let cleanup = (part.path.split(separator: "/").dropLast() + [part.cause[...]]).joined(
-      separator: "/")
-    guard parts.contains(where: { $0.path == cleanup && $0.reason == .unfinished }) else {
-      return part.explanation
+    var text = part.explanation
+    if part.reason == .undone || part.reason == .possiblyUndone {
+      let path = (part.path.split(separator: "/").dropLast() + [part.cause[...]]).joined(
+        separator: "/")
+      let reasons = parts.filter { $0.path == path }.map(\.reason)
+      if reasons.contains(.cleansUpFirst) {
+        text = "'\(part.cause)' undoes it first"
+      } else if reasons.contains(.unfinished) {
+        text =
+          "'\(part.cause)' failed and may not have undone it; to clean up first, start from that step"
+      }
     }
-    return
-      "'\(part.cause)' failed and may not have undone it; to clean up first, start from that step"
+    return ([text] + part.provisos).filter { !$0.isEmpty }.joined(separator: "; ")
+  }
+
+  /// Returns what a user must know before the plan is carried out.
+  /// - Parameters:
+  ///   - doneSteps: the steps that the user wants to treat as done.
+  ///   - option: how the user sets `from_step`.
+  package func warnings(doneSteps: [String], from option: String) -> [String] {
+    func list(_ paths: [String]) -> String {
+      paths.prefix(5).map { "'\($0)'" }.joined(separator: ", ")
+        + (paths.count > 5 ? " and \(paths.count - 5) more" : "")
+    }
+    var warnings = doneSteps.compactMap { name -> String? in
+      let exact = parts.filter { $0.path == name }
+      let named = exact.isEmpty ? parts.filter { $0.isNamed(name) } : exact
+      let lead = "'\(name)' is not treated as done and runs again, because "
+      if let part = named.first(where: \.runs) { return lead + explanation(of: part) }
+      // The plan does not list the parts of something that runs from its beginning.
+      let outer = parts.last { $0.runs && name.hasPrefix($0.path + "/") }
+      return named.isEmpty && omittedParts == 0
+        ? outer.map { lead + "'\($0.path)' starts over" } : nil
+    }
+    for (reason, problem) in [
+      (Reason.keptWithOldInputs, "a step that runs again may change its inputs"),
+      (.keptDespiteEdit, "its command has been edited"),
+    ] {
+      let paths = parts.filter { $0.reason == reason }.map(\.path)
+      if paths.isEmpty { continue }
+      warnings.append(
+        "the old result of \(list(paths)) is kept, although \(problem): "
+          + "to repeat a step, name it in \(option)"
+          + (reason == .keptWithOldInputs ? ", or set repeatOnChange" : ""))
+    }
+    if approvals.isEmpty { return warnings }
+    return warnings + [
+      "the new run waits for approval, because it repeats work after the approved \(list(approvals))"
+    ]
   }
 }
 
@@ -31,14 +72,44 @@ extension RequeuePlan.Part {
     case .workspaceGone: "the workspace with its files is gone"
     case .payloadChanged: "the payload has changed"
     case .allCompleted: "the whole flow had completed"
+    case .treatedAsDone: "it failed, and you asked to continue without it"
+    case .inputsMayChange: "it runs only if '\(cause)' changes its inputs"
+    case .keptWithOldInputs: "its result is reused, although '\(cause)' may change its inputs"
+    case .keptDespiteEdit: "its result is reused, although its command has been edited"
+    case .hostGone: "the run can no longer use the host on which it ran"
+    case .cleansUpFirst: "it failed, and must clean up before any work is repeated"
     default: ""
     }
+  }
+
+  /// The conditions under which a planned step actually runs.
+  fileprivate var provisos: [String] {
+    guard runs, reason != .cleansUpFirst else { return [] }
+    return (runsOnFailure ? ["only after a failure"] : [])
+      + (condition.isEmpty ? [] : ["only if \(condition)"])
+  }
+
+  /// Whether a path in a request, which may omit hosts and items, includes this part.
+  fileprivate func isNamed(_ name: String) -> Bool {
+    let own = path.split(separator: "/")
+    var wanted = name.split(separator: "/")[...]
+    guard own.last == wanted.last else { return false }
+    for word in own where word == wanted.first { wanted.removeFirst() }
+    return wanted.isEmpty
   }
 
   package var title: String { path.replacing("*", with: "(hosts selected at the start)") }
 
   package var action: String {
-    repeatsWork ? "repeat" : runs ? "run" : reason == .kept ? "keep" : "skip"
+    switch reason {
+    case .treatedAsDone: "treat as done"
+    case .inputsMayChange: "may repeat"
+    case .cleansUpFirst: "run first"
+    case _ where runs || repeatsWork:
+      (provisos.isEmpty ? "" : "may ") + (repeatsWork ? "repeat" : "run")
+    case .kept, .keptWithOldInputs, .keptDespiteEdit: "keep"
+    default: "skip"
+    }
   }
 }
 

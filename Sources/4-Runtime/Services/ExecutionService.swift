@@ -130,6 +130,7 @@ struct ExecutionService {
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
+        try request.checkDoneSteps()
         if request.selection?.ids.isEmpty != false, node.machineVersion.follows(.operations) {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
@@ -243,6 +244,7 @@ struct ExecutionService {
     var options = RequeueCommand.Options(
       isDryRun: request.validateOnly, keepsDefinition: request.keepDefinition)
     (options.fromStep, options.fingerprints) = (request.fromStep, request.fingerprints)
+    (options.doneSteps, options.note) = (request.doneSteps, request.note)
     for finding in found {
       if request.failedOnly && !finding.hasFailed || !filter.keeps(finding.source.execution) {
         options.leftOut.append(
@@ -260,6 +262,30 @@ struct ExecutionService {
 }
 
 extension RequeueExecutionsRequest {
+  /// Apply checks that the steps exist and have failed. A dry run needs no note.
+  func checkDoneSteps() throws(Failure) {
+    func require(_ isValid: Bool, _ field: String, _ message: String) throws(Failure) {
+      if !isValid { throw .field(field, .fieldInvalid, message) }
+    }
+    guard !doneSteps.isEmpty else {
+      return try require(note.isEmpty, "note", "a note requires a step that is treated as done")
+    }
+    try require(
+      selection?.ids.isEmpty == false, "done_steps",
+      "this option cannot be used with a filter: select the executions by ID instead")
+    try require(
+      doneSteps.count <= 100, "done_steps", "too many steps (\(doneSteps.count)): the limit is 100")
+    try require(
+      doneSteps.allSatisfy { (1...1_024).contains($0.utf8.count) }, "done_steps",
+      "invalid step: use a path of 1 to 1024 bytes, such as check or deploy/check")
+    try require(
+      validateOnly || !note.allSatisfy(\.isWhitespace), "note",
+      "a note is required: say why the failed step counts as done")
+    try require(
+      note.utf8.count <= 1_024, "note",
+      "the note is too long (\(note.utf8.count) bytes): the limit is 1024")
+  }
+
   /// JSON payloads are compared by value, so that reformatting one does not restart a flow.
   fileprivate func changes(payload old: Bytes) -> Bool {
     guard payload != old else { return false }

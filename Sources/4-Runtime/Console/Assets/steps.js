@@ -47,17 +47,18 @@ function followRename(card) {
     if (needsOf(other).includes(old)) needsField(other).value = renamed.join(", ");
     const list = other.querySelector("[data-part=for_each] input");
     const [, root, step, ...rest] = list.value.trim().split("/");
-    if (root === "results" && step === old) list.value = ["", root, name, ...rest].join("/");
+    if (["results", "outputs"].includes(root) && step === old) list.value = ["", root, name, ...rest].join("/");
     const undoes = other.querySelector("[data-part=undoes] input");
-    if (undoes.value !== "none") {
+    if (!["none", "all"].includes(undoes.value)) {
       undoes.value = undoes.value.replace(/[^\s,]+/g, (one) => (one === old ? name : one));
     }
-    const filter = other.querySelector("[data-part=condition] input");
-    filter.value = filter.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
-      const path = word.split(".");
-      if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
-      return path.join(".");
-    });
+    for (const field of other.querySelectorAll("[data-part=condition] input, [data-part=inputs] textarea")) {
+      field.value = field.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
+        const path = word.split(".");
+        if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
+        return path.join(".");
+      });
+    }
   }
   offerNeeds();
 }

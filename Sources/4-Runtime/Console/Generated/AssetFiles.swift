@@ -935,10 +935,13 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .parts { display: grid; grid-template-columns: repeat(2, minmax(0, 1fr)); gap: 8px 12px }
 .form .step-card .field { margin: 0; gap: 2px }
 .step-card .field :is(select, .short) { justify-self: stretch; min-width: 0 }
-.parts > :is([data-part=command], [data-part=job], [data-part=payload], [data-part=allow_failure]) {
+.parts > :is([data-part=command], [data-part=job], [data-part=payload], [data-part=allow_failure]),
+.parts > :is([data-part=undoes], [data-part=inputs]) {
   grid-column: 1 / -1;
 }
-.step-card:has([data-part=runs] [value=command]:checked) [data-part=job],
+.step-card:has([data-part=when] [value=""]:checked) [data-part=undoes]:has(:placeholder-shown),
+.step-card:has([data-part=runs] [value=command]:checked)
+  :is([data-part=job], [data-part=retry_scope], [data-part=share_workspace]),
 .step-card:has([data-part=runs] [value=""]:checked) details:has([data-part=user]),
 .step-card:has([data-part=runs] [value=""]:checked) [data-part=command] { display: none }
 .parameter { grid-template-columns: repeat(6, minmax(0, 1fr)); align-items: start }
@@ -2215,17 +2218,18 @@ function followRename(card) {
     if (needsOf(other).includes(old)) needsField(other).value = renamed.join(", ");
     const list = other.querySelector("[data-part=for_each] input");
     const [, root, step, ...rest] = list.value.trim().split("/");
-    if (root === "results" && step === old) list.value = ["", root, name, ...rest].join("/");
+    if (["results", "outputs"].includes(root) && step === old) list.value = ["", root, name, ...rest].join("/");
     const undoes = other.querySelector("[data-part=undoes] input");
-    if (undoes.value !== "none") {
+    if (!["none", "all"].includes(undoes.value)) {
       undoes.value = undoes.value.replace(/[^\s,]+/g, (one) => (one === old ? name : one));
     }
-    const filter = other.querySelector("[data-part=condition] input");
-    filter.value = filter.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
-      const path = word.split(".");
-      if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
-      return path.join(".");
-    });
+    for (const field of other.querySelectorAll("[data-part=condition] input, [data-part=inputs] textarea")) {
+      field.value = field.value.replace(/"[^"]*"|'[^']*'|\w[\w.-]*/g, (word) => {
+        const path = word.split(".");
+        if (["results", "outputs"].includes(path[0]) && path[1] === old) path[1] = name;
+        return path.join(".");
+      });
+    }
   }
   offerNeeds();
 }

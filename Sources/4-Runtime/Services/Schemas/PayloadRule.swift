@@ -12,38 +12,77 @@ struct PayloadRule: Sendable {
   var steps: [FlowStep] = []
   /// For each step, the schema of the job that defines it. That job adds its defaults to the payload.
   var flows: [PayloadSchema?] = []
+  /// Whether the output of an earlier step may fill any parameter.
+  var followsOutputs = false
 
   var isCompiled: Bool { schema.isCompiled && flows.allSatisfy { $0?.isCompiled ?? true } }
 
-  /// The schema of a job, and those of its steps that run other jobs.
-  typealias Definition = (schema: PayloadSchema?, steps: [FlowStep])
+  /// What the rules need to know about a job.
+  struct Definition {
+    var schema: PayloadSchema?
+    /// The steps that run other jobs, and so pass payloads on.
+    let steps: [FlowStep]
+    let inheritsValues: Bool
+    let mentionsOutputs: Bool
+
+    init(_ schema: PayloadSchema?, _ job: Job) {
+      (self.schema, steps) = (schema, job.steps.filter(\.runsJob))
+      inheritsValues = job.withEditionDefaults.inheritValues == true
+      mentionsOutputs = (job.steps.map(\.command) + [job.command]).contains {
+        $0.contains(FlowStep.outputVariable)
+      }
+    }
+
+    /// Whether the job's steps are expected to pass outputs. A flow without `inheritValues` must show
+    /// that in a command, because its users rely on a missing parameter being rejected before it starts.
+    func passesOutputs(_ find: (String) -> Definition?) -> Bool {
+      inheritsValues || mentionsOutputs
+        || steps.contains { find($0.jobName)?.mentionsOutputs == true }
+    }
+  }
 
   /// Apply rejects a flow with more members than this, so the search can stop there.
   private static let maxVisits = 10_000
 
-  /// Returns the rules for a payload that `steps` inherit, at any depth.
-  static func rules(
-    through steps: [FlowStep], of flow: PayloadSchema? = nil, find: (String) -> Definition?
-  ) -> [PayloadRule] {
-    var (rules, seen) = ([PayloadRule](), Set<[String]>())
-    var open = steps.reversed().map { ([$0], [flow]) }
-    while let (route, flows) = open.popLast(), let step = route.last, seen.count < maxVisits {
-      // A list in a result is not known before the run.
-      if case .result = step.listSource { continue }
-      let key: [String] =
-        route.map(\.forEach).filter { !$0.isEmpty } + flows.compactMap { $0?.name }
-      // A job receives the same payloads on all routes with the same lists and schemas. A request
+  /// Returns the rules for a payload that the steps of `flow` inherit, at any depth.
+  /// - Parameter only: a step to follow instead of all steps.
+  static func rules(through flow: Definition, only: FlowStep? = nil, find: (String) -> Definition?)
+    -> [PayloadRule]
+  {
+    typealias Route = (steps: [FlowStep], flows: [PayloadSchema?], followsOutputs: Bool)
+    var (rules, seen, open) = ([PayloadRule](), Set<[String]>(), [Route]())
+    func extend(_ route: Route, by steps: [FlowStep], of flow: Definition) {
+      let passesOutputs = steps.contains(where: \.hasEarlierSteps) && flow.passesOutputs(find)
+      open += steps.reversed().map {
+        let follows = route.followsOutputs || passesOutputs && $0.hasEarlierSteps
+        return (route.steps + [$0], route.flows + [flow.schema], follows)
+      }
+    }
+    extend(([], [], false), by: only.map { [$0] } ?? flow.steps, of: flow)
+    while let route = open.popLast(), let step = route.steps.last, seen.count < maxVisits {
+      // Only a list in the run's payload is known before the run.
+      if !step.forEach.isEmpty {
+        guard case .payload = step.listSource, step.payload.isEmpty else { continue }
+      }
+      let passed = route.steps.flatMap { [$0.forEach] + $0.inputs.flatMap { [$0.key, $0.value] } }
+      let own = [
+        step.jobName, String(decoding: step.payload, as: UTF8.self), "\(route.followsOutputs)",
+      ]
+      // A job receives the same payloads on all routes with the same lists, inputs and schemas. A request
       // may still contain a cycle at this point.
-      guard step.runsJob, step.payload.isEmpty,
-        !route.dropLast().contains(where: { $0.jobName == step.jobName }),
-        seen.insert(key + [step.jobName]).inserted,
+      guard step.runsJob, !route.steps.dropLast().contains(where: { $0.jobName == step.jobName }),
+        seen.insert(passed.filter { !$0.isEmpty } + route.flows.compactMap { $0?.name } + own)
+          .inserted,
         let found = find(step.jobName)
       else { continue }
       if let schema = found.schema {
-        rules.append(PayloadRule(schema: schema, steps: route, flows: flows))
+        rules.append(
+          PayloadRule(
+            schema: schema, steps: route.steps, flows: route.flows,
+            followsOutputs: route.followsOutputs))
       }
-      if route.count < StateMachine.maxFlowDepth {
-        open += found.steps.reversed().map { (route + [$0], flows + [found.schema]) }
+      if route.steps.count < StateMachine.maxFlowDepth, step.payload.isEmpty {
+        extend(route, by: found.steps, of: found)
       }
     }
     return rules
@@ -53,7 +92,8 @@ struct PayloadRule: Sendable {
   func refusal(of payload: Payload, _ budget: inout WorkBudget) throws(WorkBudget.Exceeded)
     -> Failure?
   {
-    guard !steps.isEmpty else { return try schema.refusal(of: payload, &budget) }
+    guard let last = steps.last else { return try schema.refusal(of: payload, &budget) }
+    let names = schema.parameterSchema?.parameters.names ?? []
     var (parts, isShared, declared) = ([payload], false, payload.inherited)
     for (step, flow) in zip(steps, flows) {
       if let parameters = flow?.parameterSchema?.parameters {
@@ -66,24 +106,47 @@ struct PayloadRule: Sendable {
         }
       }
       guard !step.forEach.isEmpty else { continue }
-      isShared = false
+      // If inputs read the item, each item gets the step's payload.
+      isShared = step.inputs.contains { $0.value == "item" || $0.value.hasPrefix("item.") }
+      if isShared { continue }
       try budget.spend(parts.reduce(0) { $0 + $1.bytes.count } * PayloadSchema.unitsPerByte)
       parts = parts.flatMap { whole in
         step.items(in: whole.bytes).enumerated().map { index, item in
           Payload(
             bytes: item, contentType: "", path: whole.path,
             pointer: "\(whole.pointer)\(step.forEach.dropFirst("/payload".count))/\(index)",
-            inherited: declared)
+            isOwn: true)
         }
       }
     }
-    for part in parts {
+    let inputs = steps.flatMap(\.inputs).map(\.key).filter(names.contains)
+    for var part in parts {
+      if !last.payload.isEmpty || !inputs.isEmpty && !part.isOwn {
+        // Inputs replace the run's values, which in turn complete the step's own payload.
+        try budget.spend((part.bytes.count + last.payload.count) * PayloadSchema.unitsPerByte)
+        var values = JobParameters.members(of: part.bytes)?.filter { !inputs.contains($0.key) }
+        if !last.payload.isEmpty {
+          guard !names.isEmpty, let own = JobParameters.members(of: last.payload) else {
+            return nil
+          }
+          values = own.addingMissing(values?.filter { names.contains($0.key) } ?? [])
+          (part.contentType, part.isOwn, isShared) = ("", true, true)
+        }
+        if let values { part.bytes = Bytes(JSON.object(values).encoded.utf8) }
+      }
+      // The payloads of the runs are unknown when a step's own payload is saved.
+      let isOpen = followsOutputs || payload.isOwn && steps.count == 1 && part.pointer.isEmpty
+      part.inherited = isOpen ? names : inputs + (part.isOwn ? declared : [])
       guard var failure = try schema.refusal(of: part, isShared: isShared, &budget) else {
         continue
       }
       let path = steps.map(\.name).joined(separator: "/").prefix(bytes: 400)
       failure.message +=
         " (step '\(path)' passes \(part.pointer.isEmpty ? "it" : "this item") to that job)"
+      if !names.isEmpty, !isOpen, last.hasEarlierSteps {
+        failure.message +=
+          "; to take a value from an earlier step, name its output in the step's inputs"
+      }
       failure.metadata.append(Failure.Entry("step", path))
       return failure
     }
@@ -104,6 +167,10 @@ struct PayloadRule: Sendable {
   }
 }
 
+extension FlowStep {
+  fileprivate var hasEarlierSteps: Bool { !needs.isEmpty || isCleanup }
+}
+
 extension ServiceContext {
   /// Returns the rules for the payload of a run of the job.
   func payloadRules(of job: JobReference) -> [PayloadRule] {
@@ -111,7 +178,7 @@ extension ServiceContext {
     let own = found.schema.map { [PayloadRule(schema: $0)] } ?? []
     guard !found.steps.isEmpty, node.machineVersion.follows(.stepSchemas) else { return own }
     return own
-      + PayloadRule.rules(through: found.steps, of: found.schema) {
+      + PayloadRule.rules(through: found) {
         schemas.definition(of: .nameOrID($0), at: node)
       }
   }
@@ -130,13 +197,18 @@ extension ServiceContext {
     var given: [String: PayloadRule.Definition] = [:]
     for job in defined.map(\.job) {
       let schema = PayloadSchema(job: job.name, source: job.payloadSchema)
-      given[job.name] = (job.payloadSchema.isEmpty ? nil : schema, job.steps)
+      given[job.name] = PayloadRule.Definition(job.payloadSchema.isEmpty ? nil : schema, job)
     }
     var pairs: [(PayloadRule, Payload)] = []
+    func find(_ name: String) -> PayloadRule.Definition? {
+      given[name] ?? schemas.definition(of: .nameOrID(name), at: node)
+    }
     for flow in defined {
-      let inherited = PayloadRule.rules(
-        through: flow.newSchedules.isEmpty ? [] : flow.job.steps, of: given[flow.job.name]?.schema
-      ) { given[$0] ?? schemas.definition(of: .nameOrID($0), at: node) }
+      guard var definition = given[flow.job.name] else { continue }
+      let inherited =
+        flow.newSchedules.isEmpty ? [] : PayloadRule.rules(through: definition, find: find)
+      // The flow's defaults are not added to the payloads of its steps.
+      definition.schema = nil
       for (path, schedule) in flow.newSchedules {
         let payload = Payload(
           bytes: schedule.payload, contentType: schedule.contentType, path: path)
@@ -148,14 +220,14 @@ extension ServiceContext {
         var inheriting = step
         inheriting.payload = []
         var payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
-        payload.inherited = declared
+        (payload.inherited, payload.isOwn) = (declared, true)
         if !step.runsJob, !declared.isEmpty, let own = given[flow.job.name]?.schema {
           payload.isOverride = true
           pairs.append((PayloadRule(schema: own), payload))
         }
-        pairs += PayloadRule.rules(through: [inheriting]) {
-          given[$0] ?? schemas.definition(of: .nameOrID($0), at: node)
-        }.map { ($0, payload) }
+        pairs += PayloadRule.rules(through: definition, only: inheriting, find: find).map {
+          ($0, payload)
+        }
       }
     }
     guard !pairs.isEmpty else { return first }

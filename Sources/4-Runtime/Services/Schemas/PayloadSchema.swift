@@ -14,7 +14,9 @@ struct Payload: Sendable {
   var pointer = ""
   /// Whether this is the payload of a command step, which overrides some of its run's parameters.
   var isOverride = false
-  /// The parameters that an enclosing flow supplies if they are missing. The worker validates them.
+  /// Whether this is a step's own payload or an item, which the values of its flows only complete.
+  var isOwn = false
+  /// The parameters that a flow supplies later if they are missing. The worker validates them.
   var inherited: [String] = []
 
   var field: String { "\(path)payload\(pointer.prefix(bytes: 240))" }

@@ -8,9 +8,8 @@ internal import Units
 final class SchemaCache {
   private struct Entry {
     var number: UInt64
-    var schema: PayloadSchema?
-    /// The steps of a job that run other jobs, and so pass payloads on.
-    var steps: [FlowStep] = []
+    var definition: PayloadRule.Definition
+    var schema: PayloadSchema? { definition.schema }
   }
 
   private var entries: [RecordID: Entry] = [:]
@@ -29,28 +28,29 @@ final class SchemaCache {
   func definition(of job: JobReference, at node: Node) -> PayloadRule.Definition? {
     guard let stamp = node.stamp(of: job) else { return nil }
     let known = entries[stamp.job]
-    if let known, known.number == stamp.number { return (known.schema, known.steps) }
+    if let known, known.number == stamp.number { return known.definition }
     let schema = node.readMachine { $0.payloadSchema(ofJob: stamp.job) }.map { found in
       known?.schema.flatMap { $0.source == found.schema && $0.name == found.job ? $0 : nil }
         ?? PayloadSchema(job: found.job, source: found.schema)
     }
-    let steps = node.readMachine { $0.jobSteps(ofJob: stamp.job) } ?? []
-    store(Entry(number: stamp.number, schema: schema, steps: steps), of: stamp.job)
-    return (schema, steps)
+    let definition = PayloadRule.Definition(
+      schema, node.readMachine { $0.definedJob(stamp.job) } ?? Job())
+    store(Entry(number: stamp.number, definition: definition), of: stamp.job)
+    return definition
   }
 
   func schema(ofEvent name: String, at node: Node) -> PayloadSchema? {
     guard let found = node.readMachine({ $0.schema(ofEvent: name) }) else { return nil }
     if let known = entries[found.id], known.number == found.version { return known.schema }
     let schema = PayloadSchema(eventType: found.type, source: found.source)
-    store(Entry(number: found.version, schema: schema), of: found.id)
+    store(Entry(number: found.version, definition: .init(schema, Job())), of: found.id)
     return schema
   }
 
   private func store(_ entry: Entry, of id: RecordID) {
     if weight > SchemaCache.maxWeight { (entries, weight) = ([:], 0) }
     weight += 256 + (entry.schema.map { 8_192 + 16 * $0.source.count } ?? 0)
-    weight += entry.steps.reduce(0) { $0 + 256 + $1.payload.count }
+    weight += entry.definition.steps.reduce(0) { $0 + 256 + $1.payload.count + $1.inputs.textBytes }
     entries[id] = entry
   }
 }

@@ -24,18 +24,20 @@ final class LeaseCheck {
     withheld: @escaping (Failure?) -> Void
   ) -> SessionSink {
     // A starting worker declares its features later. One without outputs (0.4.0) validates no items.
-    func workerValidates() -> Bool {
+    func workerHas(_ wanted: WorkerFeature...) -> Bool {
       let features = context.node.capabilities(of: session)?.features ?? []
-      return [WorkerFeature.parameters, .outputs].allSatisfy { features.contains($0.rawValue) }
+      return wanted.allSatisfy { features.contains($0.rawValue) }
     }
-    let validatesFromStart = workerValidates()
+    let validatesFromStart = workerHas(.parameters, .outputs, .inheritedValues)
     func needsValidation(_ bytes: Bytes) -> Bool {
-      // Field 37 is `launch`, whose fields 20 and 21 hold the schemas.
+      // Field 37 is `launch`, whose fields 20 and 21 hold the schemas, and 36 the inherited values.
       guard !validatesFromStart, let launch = WireView(bytes).last(37)?.content else {
         return false
       }
-      return WireView(bytes, launch).contains { $0.number == 20 || $0.number == 21 }
-        && !workerValidates()
+      return WireView(bytes, launch).contains {
+        ($0.number == 20 || $0.number == 21) && !workerHas(.parameters, .outputs)
+          || $0.number == 36 && !workerHas(.inheritedValues)
+      }
     }
     func resume(after action: () -> Void) {
       action()

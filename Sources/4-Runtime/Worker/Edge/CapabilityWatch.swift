@@ -68,6 +68,7 @@ final class CapabilityWatch {
   func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
     var features = ofHost.union([
       .launch, .outputs, .secrets, .masking, .successExitCodes, .parameters, .reuse, .workspace,
+      .inheritedValues,
     ])
     if runsCommands { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }

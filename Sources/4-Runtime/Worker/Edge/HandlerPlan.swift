@@ -140,11 +140,13 @@ struct HandlerPlan: Sendable {
     if let launcherCall {
       variables = handOver(to: launcherCall, &start, job: variables, host: host, in: scratch)
     }
+    // If nothing reads the outputs, the handler's first write creates the file, which costs other
+    // handlers nothing. /dev/null would not do, because a root command might move a file over it.
+    let outputs = HandlerStart.outputFile(in: scratch)
+    variables[FlowStep.outputVariable] = outputs
     // A reused process may serve a step later. It empties the file itself between attempts.
     if launch.collectOutputs || launch.reuse {
-      let file = HandlerStart.outputFile(in: scratch)
-      if !hasProcess { try HostFiles.write([], to: file, mode: 0o600) }
-      if launch.collectOutputs { variables[FlowStep.outputVariable] = file }
+      if !hasProcess { try HostFiles.write([], to: outputs, mode: 0o600) }
       start.collectsOutputs = true
     }
     start.environment = variables.map { "\($0)=\($1)" }.sorted()

@@ -164,6 +164,7 @@ extension Grant {
     isLaunched = lease.launch?.launcher.isEmpty == false
     repeatsLostLaunch = isLaunched && lease.launchID == nil
     keepsBackground = lease.launch?.keepBackground ?? false
+    collectsOutputs = lease.launch?.collectOutputs ?? false
     successExitCodes = lease.launch?.successExitCodes ?? []
     let limits = lease.resources ?? ResourceLimits()
     isStrict = limits.strict

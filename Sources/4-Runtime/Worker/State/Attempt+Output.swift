@@ -39,7 +39,7 @@ extension WorkerState.Attempt {
     if ended.droppedOutput > 0 { log.cut(ended.droppedOutput) }
     logBackgroundProcesses(ended, now, wall)
     handlerReport.close(droppedResult: ended.droppedResult, droppedLines: ended.droppedEvents)
-    if ended.outputs?.isEmpty != true {
+    if grant.collectsOutputs, ended.outputs?.isEmpty != true {
       handlerReport.addOutputs(ended.outputs, isCut: ended.signal != 0)
     }
     // The reported error may have a different cause, so always log this problem.

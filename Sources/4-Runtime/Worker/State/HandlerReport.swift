@@ -64,9 +64,9 @@ struct HandlerReport: Sendable {
     }
   }
 
-  /// Reads a step's output file. The valid lines count even if others fail the attempt, because a
+  /// Reads a step's output file. The valid outputs count even if others fail the attempt, because a
   /// cleanup step may need them.
-  /// - Parameter isCut: whether the handler was killed, so that its last line may be incomplete.
+  /// - Parameter isCut: whether the handler was killed, so that its last output may be incomplete.
   mutating func addOutputs(_ file: Bytes?, isCut: Bool) {
     let (limit, name) = (FlowStep.maxOutputs, "$" + FlowStep.outputVariable)
     guard let file else {
@@ -75,30 +75,62 @@ struct HandlerReport: Sendable {
     }
     let isTooLarge = file.count > limit.bytes
     if isTooLarge { refuse("\(name) exceeds \(limit.bytes) bytes: pass large values in files") }
-    let lines = file.prefix(limit.bytes).split(separator: 0x0A, omittingEmptySubsequences: false)
-    for (index, line) in lines.dropLast(isCut || isTooLarge ? 1 : 0).enumerated()
-    where line.contains(where: { $0 > 0x20 }) {
-      if let problem = addOutput(line.last == 0x0D ? line.dropLast() : line) {
-        refuse("line \(index + 1) of \(name): \(problem)")
+    var lines = file.prefix(limit.bytes).split(separator: 0x0A, omittingEmptySubsequences: false)
+      .dropLast(isCut || isTooLarge ? 1 : 0)
+    func content(_ line: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
+      line.last == 0x0D ? line.dropLast() : line
+    }
+    while let line = lines.popFirst().map(content) {
+      guard line.contains(where: { $0 > 0x20 }) else { continue }
+      let place = "line \(lines.startIndex) of \(name)"
+      var key = line.prefix { $0 != UInt8(ascii: "=") }
+      var (value, source) = (Bytes(line[key.endIndex...].dropFirst()), line)
+      if let sign = key.firstRange(of: "<<".utf8) {
+        key = key[..<sign.lowerBound]
+        let marker = line[sign.upperBound...]
+        // Without a marker, the remaining lines are part of a value, and must not become outputs.
+        guard !marker.isEmpty else {
+          return refuse("\(place): expected a marker after <<, such as END")
+        }
+        guard let end = lines.firstIndex(where: { content($0) == marker }) else {
+          if isCut { return }
+          let shown = masker.secrets.mask(String(decoding: marker, as: UTF8.self)).prefix(bytes: 80)
+          return refuse(
+            "\(place): the end marker '\(shown)' is missing: write it on a line of its own"
+          )
+        }
+        value = Bytes(lines[..<end].map(content).joined(separator: [0x0A]))
+        (source, lines) = (file[line.startIndex..<lines[end].endIndex], lines[(end + 1)...])
+      } else if key.endIndex == line.endIndex {
+        refuse("\(place): expected name=value, or name<<END for a value of several lines")
+        continue
       }
+      if let problem = addOutput(key, value, source: source) { refuse("\(place): \(problem)") }
     }
   }
 
-  /// Returns the reason why the line is invalid, or nil if it was added.
-  private mutating func addOutput(_ line: ArraySlice<UInt8>) -> String? {
-    guard let sign = line.firstIndex(of: UInt8(ascii: "=")), !line.contains(0),
-      let text = String(validating: line, as: UTF8.self)
-    else { return "expected name=value in UTF-8, on one line" }
+  /// Returns the reason why the output is invalid, or nil if it was added.
+  /// - Parameter source: the part of the file that contains the output, with its original line ends.
+  private mutating func addOutput(
+    _ key: ArraySlice<UInt8>, _ value: Bytes, source: ArraySlice<UInt8>
+  )
+    -> String?
+  {
+    guard !source.contains(0), let text = String(validating: source, as: UTF8.self) else {
+      return "expected name=value in UTF-8, without NUL characters"
+    }
+    let (name, value) = (
+      String(decoding: key, as: UTF8.self), String(decoding: value, as: UTF8.self)
+    )
     // A masked value would be wrong without anybody noticing, and the real one must not be stored.
-    guard masker.secrets.mask(text) == text else {
+    guard [text, value].allSatisfy({ masker.secrets.mask($0) == $0 }) else {
       return "an output must not contain a secret: give the secret to the step that needs it"
     }
-    let name = String(decoding: line[..<sign], as: UTF8.self)
     if let problem = VariableName.problem(of: name, kind: "output") { return problem }
     guard outputs.count(where: { $0.key != name }) < FlowStep.maxOutputs.count else {
       return "a step can have at most \(FlowStep.maxOutputs.count) outputs"
     }
-    outputs.override(with: [Label(name, String(decoding: line[(sign + 1)...], as: UTF8.self))])
+    outputs.override(with: [Label(name, value)])
     return nil
   }
 

@@ -31,7 +31,7 @@ package enum LogText {
 
   /// Escapes control characters except the tab, so that a job's output cannot control the reader's
   /// terminal.
-  static func printable(_ text: String) -> String { printable(text, isControl) }
+  package static func printable(_ text: String) -> String { printable(text, isControl) }
 
   /// Like `printable`, but keeps line breaks.
   static func printableLines(_ text: String) -> String {

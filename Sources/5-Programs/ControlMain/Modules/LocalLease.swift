@@ -89,7 +89,8 @@ struct LocalLease {
     var lease = leaseOfJob(payload: payload, config: config, event: event, due: due, now: now)
     guard let step else { return lease }
     if !step.runsJob { definition.describeProcess(ofStep: step.name, in: &lease) }
-    (lease.step, lease.item) = (step.name, item)
+    (lease.step, lease.item, lease.launch) = (step.name, item, lease.launch ?? Launch())
+    lease.launch?.collectOutputs = true
     if !step.payload.isEmpty {
       let own = step.runsJob ? nil : named.parameters
       lease.payload = own?.payload(ofStep: step.payload, inRun: lease.payload) ?? step.payload

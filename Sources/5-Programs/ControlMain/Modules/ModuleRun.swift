@@ -182,6 +182,9 @@ struct ModuleRun: AsyncParsableCommand {
       ) {
         ["COMPLETED in \(took)\(result)"]
           + complete.events.map { "event \($0.name)  \(JSONLine.payload($0.payload))" }
+          + (complete.report?.outputs ?? []).map(\.onOneLine).map {
+            LogText.printable("output \($0.key)=\($0.value)")
+          }
       }
     case .failed(let fail):
       let state = fail.outcome.protoName ?? "FAILED"
@@ -195,8 +198,10 @@ struct ModuleRun: AsyncParsableCommand {
   /// Returns the state and those fields of the report that are meaningful without a cluster.
   private static func tree(_ state: String, _ report: String, _ keys: [String]) -> JSON {
     let all = try? JSON(parsing: report)
+    let outputs = all?["report"]?["outputs"].map { [JSON.Member("outputs", $0)] } ?? []
     return .object(
       [.init("state", .string(state))] + keys.compactMap { key in all?[key].map { .init(key, $0) } }
+        + outputs
     )
   }
 }

@@ -25,7 +25,6 @@ extension JobDefinition {
   /// Like `describeProcess(in:)`, for a step with a command of its own.
   public func describeProcess(ofStep name: String, in lease: inout Lease) {
     lease.describeProcess(of: message.running(step: name))
-    lease.launch.orEmpty.collectOutputs = true
     if let parameters { lease.launch.orEmpty.parameterSchema = parameters.source }
   }
 

@@ -18,9 +18,12 @@ extension StateMachine {
     public func path(ofStep index: Int) -> String { FlowCheck.field(stepsPath, index, "") }
   }
 
-  /// Returns the steps of a job that run other jobs.
-  public func jobSteps(ofJob id: RecordID) -> [FlowStep] {
-    jobs.slot(of: id).flatMap { flowDefinition(of: $0)?.steps.filter(\.runsJob) } ?? []
+  /// Returns the newest definition of a job, without the values that the cluster derives.
+  public func definedJob(_ id: RecordID) -> Job? {
+    guard let current = jobs.slot(of: id).map({ jobs[job: $0].current }), current >= 0 else {
+      return nil
+    }
+    return jobs[version: current].definition.message
   }
 
   /// Returns the jobs that a command defines together, which may run each other as steps. An update

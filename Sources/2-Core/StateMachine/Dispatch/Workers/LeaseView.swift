@@ -113,6 +113,10 @@ extension Lease {
     killGrace = job.timeouts?.killGrace ?? killGrace
     (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
     (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
+    // Every worker and launcher passes the command on. A prefix on the first line keeps the line numbers.
+    if job.hasShellLines, job.withEditionDefaults.stopOnError == true {
+      launch?.command = "set -e; " + job.command
+    }
   }
 }
 

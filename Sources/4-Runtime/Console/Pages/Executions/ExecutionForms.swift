@@ -11,15 +11,11 @@ enum ExecutionForms {
       schema: try await context.payloadSchema(ofJob: execution.job), stored: execution.payload,
       passwords: passwords, context)
     var fields = input.fields + [ExecutionDefinition.keepField, SeenReruns.field([execution])]
-    let members = try await context.members(
-      of: execution.id, maxPages: execution.children > 0 ? 1 : 0)
-    if members.contains(where: { !$0.step.isEmpty || !$0.host.isEmpty && $0.moreChildren }) {
-      fields.append(
-        Field(
-          "from_step", "Repeat from step", .text, "",
-          hint: "Also repeats this step and the steps after it. Write a nested step as outer/inner."
-        ))
-    }
+    let parts = StepChoices(
+      try await context.members(
+        of: execution.id, depth: 0, maxPages: execution.children > 0 ? 2 : 0),
+      context.input)
+    fields += parts.fields
     var form = Form("Run \(execution.job) again", fields, context, back: .execution(execution.id))
     let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
@@ -38,10 +34,12 @@ enum ExecutionForms {
       CLICommand("execution requeue", execution.id).option("payload", edited)
       .flag("keep-definition", if: form.values.flag("keep_definition"))
       .option("from", form.values.text("from_step"))
+      .options("done", parts.done(in: form.values)).option("note", form.values.text("note"))
     @Sendable func makeRequest(_ values: FormValues) throws -> RequeueExecutionsRequest {
       var request = RequeueExecutionsRequest(
         selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"),
-        fromStep: values.text("from_step"))
+        fromStep: values.text("from_step"), doneSteps: parts.done(in: values),
+        note: values.text("note"))
       request.payload = try input.replacement(values)
       if !request.payload.isEmpty { request.contentType = execution.contentType }
       return request

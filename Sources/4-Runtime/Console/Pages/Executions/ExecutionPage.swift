@@ -12,7 +12,7 @@ enum ExecutionPage {
     let flow = try await FlowSections(execution, context)
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
-      actions.insert(flow.requeueButton, at: 0)
+      actions.insert(contentsOf: [flow.requeueButton, await flow.doneButton()], at: 0)
       actions.append(context.over(execution).button("Delete…", link / "delete"))
     } else {
       let isOwnRun = execution.creator == context.identity.principal && execution.parent.isEmpty

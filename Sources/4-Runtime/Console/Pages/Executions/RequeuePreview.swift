@@ -21,7 +21,9 @@ extension RequestContext {
       }
       let rest: HTML =
         plan.omittedParts > 0 ? "<p>And \(Int(plan.omittedParts).grouped) more.</p>" : ""
-      return "<p>Plan for \(HTML.execution(item.execution)):</p>\(table.html)\(rest)"
+      let warnings = plan.warnings(doneSteps: request.doneSteps, from: "“Repeat from step”")
+        .map { HTML.callout(.warning, .text($0.prefix(1).uppercased() + $0.dropFirst() + ".")) }
+      return "\(warnings)<p>Plan for \(HTML.execution(item.execution)):</p>\(table.html)\(rest)"
     }
     let listed = items.compactMap { $0.plan?.fingerprint }.joined(separator: " ")
     return HTML(tables).isEmpty

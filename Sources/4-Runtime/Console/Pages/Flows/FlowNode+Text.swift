@@ -6,7 +6,7 @@ extension FlowNode.Phase {
     switch self {
     case .completed: .done
     case .failed: .failed
-    case .away, .failedAllowed: .warning
+    case .away, .failedAllowed, .treatedAsDone: .warning
     case .paused: .paused
     case .running: .running
     case .waiting: .waiting
@@ -18,7 +18,8 @@ extension FlowNode.Phase {
   /// The order in which parts are shown if there is no room for all of them.
   var urgency: Int {
     let order: [Self] = [
-      .failed, .away, .running, .paused, .waiting, .failedAllowed, .cancelled, .completed,
+      .failed, .away, .running, .paused, .waiting, .failedAllowed, .treatedAsDone, .cancelled,
+      .completed,
     ]
     return order.firstIndex(of: self) ?? order.count
   }
@@ -33,6 +34,7 @@ extension FlowNode {
   var linkedTitle: HTML { id.isEmpty ? .excerpt(title) : .link(title, .execution(id)) }
 
   var why: HTML {
+    if treatedAsDone { return .excerpt(Passwords.hiding(inText: doneNote), bytes: 1_024) }
     if kept { return .muted("Reused from an earlier run") }
     if let unmetCondition { return .muted("Skipped because \(unmetCondition)") }
     if skipped { return .muted(runsOnFailure ? "Runs only after a failure" : "Not reached") }
@@ -43,8 +45,8 @@ extension FlowNode {
   /// The reason for the node's state, its host, and its outputs.
   var details: HTML {
     .line(
-      why, execution?.runHostText.map { .muted(.excerpt($0)) },
-      .labels(Passwords.hiding(inVariables: outputs)))
+      why, hostText.map { .muted(.excerpt($0)) },
+      .labels(Passwords.hiding(inVariables: outputs).map(\.onOneLine)))
   }
 
   var noun: String {

@@ -35,6 +35,18 @@ struct FlowSections {
       isMain: execution.deadLetter && execution.requeuedAs.isEmpty)
   }
 
+  /// The button on a failed step or item that leads to the "Run again" form of its ended run.
+  func doneButton() async -> HTML {
+    guard !execution.step.isEmpty, [.failed, .timeout].contains(execution.state),
+      let run = try? await context.execution(
+        execution.run.isEmpty ? execution.parent : execution.run),
+      run.state.hasEnded, run.state != .completed, run.parent.isEmpty
+    else { return "" }
+    let form = (Link.execution(run.id) / "requeue").with(
+      StepChoices.doneField(execution.id), "true")
+    return context.over(run).button("Treat as done…", form)
+  }
+
   func html() async throws -> HTML {
     guard !members.isEmpty else { return "" }
     let list = HTML.link(
@@ -90,7 +102,7 @@ struct FlowSections {
       let progress = "\(one.children - min(one.children, one.childrenOpen)) of \(one.children)"
       let detail =
         node.kept
-        ? "reused"
+        ? node.treatedAsDone ? nil : "reused"
         : one.childrenOpen > 0 ? progress : one.age(at: context.now)?.brief ?? node.conditions.first
       return FlowGraph.Box(
         key: key, needs: needs, title: node.title,
@@ -130,12 +142,12 @@ struct FlowSections {
 }
 
 extension RequestContext {
-  /// Reads the steps, hosts, items or children directly below an execution.
-  func members(of id: String, maxPages: Int) async throws -> [FlowNode] {
-    var (request, members) = (GetFlowRequest(execution: id, depth: 1), [FlowNode]())
+  /// Reads the steps, hosts, items or children below an execution. A `depth` of 0 reads all levels.
+  func members(of id: String, depth: UInt32 = 1, maxPages: Int) async throws -> [FlowNode] {
+    var (request, members) = (GetFlowRequest(execution: id, depth: depth), [FlowNode]())
     for _ in 0..<maxPages {
       let page: GetFlowResponse? = try await readIfServed(Methods.ExecutionService.getFlow, request)
-      members += page?.nodes.filter { $0.depth == 1 } ?? []
+      members += page?.nodes.filter { $0.depth > 0 } ?? []
       request.pageToken = page?.nextPageToken ?? ""
       if request.pageToken.isEmpty { break }
     }

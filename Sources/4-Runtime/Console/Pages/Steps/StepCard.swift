@@ -11,6 +11,10 @@ struct StepCard: Hashable, Sendable {
     case forEach = "for_each"
     case parallel, on, timeout, retries, payload, condition, undoes
     case retryDelay = "retry_delay"
+    case inputs, spread
+    case shareWorkspace = "share_workspace"
+    case repeatOnChange = "repeat_on_change"
+    case retryScope = "retry_scope"
     case user, environment, secrets, launcher
     case launcherOptions = "launcher_options"
     /// The name of the stored step, if the user has renamed it.
@@ -27,7 +31,8 @@ struct StepCard: Hashable, Sendable {
     get { texts[part] ?? "" }
     set {
       // A card must compare equal after a round trip through a browser.
-      let isExact = [.command, .payload, .environment, .secrets, .launcherOptions].contains(part)
+      let isExact = [.command, .payload, .environment, .secrets, .launcherOptions, .inputs]
+        .contains(part)
       let text = isExact ? newValue.withPlainLineEnds : newValue.filter { !$0.isNewline }.trimmed
       texts[part] = text.isEmpty ? nil : text
     }
@@ -59,6 +64,11 @@ struct StepCard: Hashable, Sendable {
       case .condition: step.condition.split(whereSeparator: \.isNewline).joined(separator: " ")
       case .undoes: step.undoesText
       case .retryDelay: step.retryDelay?.exact ?? ""
+      case .inputs: FormValues.text(of: stored.inputs)
+      case .spread: step.spread?.description ?? ""
+      case .shareWorkspace: step.shareWorkspace?.description ?? ""
+      case .repeatOnChange: step.repeatOnChange?.description ?? ""
+      case .retryScope: step.retryScope == .unspecified ? "" : step.retryScope.word
       case .user: step.user
       case .environment: FormValues.text(of: Passwords.hiding(inVariables: stored.environment))
       case .secrets: step.secrets.map(\.text).joined(separator: "\n")
@@ -129,7 +139,12 @@ struct StepCard: Hashable, Sendable {
     step.retryDelay = try values.duration(path(.retryDelay))
     if isChanged(.condition) { step.condition = outline.condition }
     step.undoesText = self[.undoes]
-    // The form hides the settings of a command while the step runs a job.
+    step.inputs = try FormValues.labels(in: self[.inputs], field: path(.inputs))
+    (step.spread, step.repeatOnChange) = (Bool(self[.spread]), Bool(self[.repeatOnChange]))
+    // The form hides the settings of a command while the step runs a job, and the other way round.
+    step.shareWorkspace = runsJob ? Bool(self[.shareWorkspace]) : nil
+    step.retryScope =
+      (runsJob ? FlowStep.RetryScope(protoName: self[.retryScope]) : nil) ?? .unspecified
     try (runsJob ? .blank : self).readProcessSettings(into: &step, at: index)
     if isChanged(.payload) {
       let text = try restoring(.payload, Payload(step.payload).text ?? "", before, index).trimmed

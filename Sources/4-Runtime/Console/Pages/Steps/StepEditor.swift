@@ -8,8 +8,9 @@ struct StepEditor {
   private static let folds: [(title: String, parts: [Part])] = [
     (
       "Fan-out, hosts, limits and payload",
-      [.forEach, .parallel, .on, .timeout, .retries, .retryDelay, .payload]
+      [.forEach, .parallel, .on, .spread, .timeout, .retries, .retryDelay, .retryScope, .payload]
     ),
+    ("Inputs, workspace and reruns", [.inputs, .repeatOnChange, .shareWorkspace]),
     (
       "User, environment and launcher",
       [.user, .launcher, .environment, .launcherOptions, .secrets]
@@ -51,7 +52,7 @@ struct StepEditor {
         continue
       }
       let name = rest.drop { $0 != "." }.dropFirst().prefix { $0.isLetter || $0 == "_" }
-      var part = Part(rawValue: String(name)) ?? (name == "undoes_nothing" ? .undoes : .name)
+      var part = Part(rawValue: String(name)) ?? (name.hasPrefix("undoes_") ? .undoes : .name)
       // The name of a step is also the default of its job.
       if part == .job, !cards[filled[position]].runsJob { part = .name }
       problems[filled[position], default: [:]][part.rawValue] = text
@@ -100,7 +101,7 @@ struct StepEditor {
       <div class="step-card" id="step-\(index)" role="group" aria-label="Step \(index + 1)">\(names)\
       <div class="heading"><b>Step \(index + 1)</b><div class="actions">\(buttons)</div></div>\
       <div class="parts">\(controls([.name, .runs, .command, .job, .needs, .when]))\
-      \(controls([.condition, .undoes, .allowFailure]))</div>\(rare)</div>
+      \(controls([.undoes, .condition, .allowFailure]))</div>\(rare)</div>
       """
   }
 
@@ -136,6 +137,9 @@ struct StepEditor {
       field.placeholder = placeholder
       return field
     }
+    func choice(_ label: String, yes: String, no: String) -> Field {
+      make(label, .choice([("", "Default"), ("true", yes), ("false", no)]))
+    }
     switch part {
     case .name: return make("Step name")
     case .runs: return make("Runs", .choice([("command", "A command"), ("", "Another job")]))
@@ -152,7 +156,8 @@ struct StepEditor {
     case .allowFailure: return make("Allowed to fail", .checkbox)
     case .forEach:
       return make(
-        "Run for each item of", hint: "A list, such as /payload/files or /results/STEP/files.")
+        "Run for each item of",
+        hint: "A list, such as /payload/files, /results/STEP/files or /outputs/STEP/files.")
     case .parallel: return make("Max concurrent items", .number, "No limit")
     case .on:
       return make("Run this step on", .text, "The flow's hosts", hint: "Such as lb1 or role = lb.")
@@ -160,7 +165,29 @@ struct StepEditor {
     case .retries: return make("Step retries", .number, "The job's retries")
     case .payload: return make("Step payload", .lines(2), "The flow's payload", hint: "JSON.")
     case .condition: return make("Only if", .text, "A filter, such as params.env = prod")
-    case .undoes: return make("Undoes", .text, "For a cleanup step: step names, or none")
+    case .undoes:
+      return make(
+        "Undoes", .text, "Step names, all or none",
+        hint: """
+          Running the flow again repeats the steps that this one undoes. Enter none if it only reports. \
+          Required in edition 2027; without an edition, the default is all.
+          """)
+    case .inputs:
+      return make(
+        "Step inputs", .lines(2),
+        hint: "One NAME=SOURCE per line, from outputs.STEP.NAME, params.NAME, payload.PATH or item."
+      )
+    case .spread: return choice("Leave the run's host", yes: "Yes, use any matching host", no: "No")
+    case .shareWorkspace: return choice("Share the run's workspace", yes: "Yes", no: "No")
+    case .repeatOnChange:
+      return choice("If a rerun changes its inputs", yes: "Repeat this step", no: "Keep its result")
+    case .retryScope:
+      return make(
+        "Retries of a sub-flow apply to",
+        .choice([
+          ("", "Default"), (FlowStep.RetryScope.flow.word, "The whole sub-flow"),
+          (FlowStep.RetryScope.commands.word, "Each of its commands"),
+        ]))
     case .retryDelay: return make("Step retry delay", .text, "The job's delay")
     case .user: return make("Step user", .text, "The job's user")
     case .environment: return make("Step variables", .lines(2), hint: "One KEY=VALUE per line.")

@@ -58,7 +58,6 @@ enum StepInput {
 
   private static func rename(_ old: String, to new: String, in cards: inout [StepCard]) {
     guard !old.isEmpty, !new.isEmpty, !cards.contains(where: { $0[.name] == old }) else { return }
-    let source = "/results/" + old
     for index in cards.indices {
       if cards[index].needs.contains(old) {
         cards[index].needs = cards[index].needs.map { $0 == old ? new : $0 }
@@ -66,16 +65,19 @@ enum StepInput {
       var step = cards[index].outline
       step.undoes.replace([old], with: [new])
       cards[index][.undoes] = step.undoesText
-      cards[index][.condition] = step.condition.replacing(/"[^"]*"|'[^']*'|\w[\w.-]*/) { word in
-        var path = word.output.split(separator: ".", omittingEmptySubsequences: false)
-        if path.count > 1, ["results", "outputs"].contains(path[0]), path[1] == old {
-          path[1] = new[...]
+      for part in [StepCard.Part.condition, .inputs] {
+        cards[index][part] = cards[index][part].replacing(/"[^"]*"|'[^']*'|\w[\w.-]*/) { word in
+          var path = word.output.split(separator: ".", omittingEmptySubsequences: false)
+          if path.count > 1, ["results", "outputs"].contains(path[0]), path[1] == old {
+            path[1] = new[...]
+          }
+          return path.joined(separator: ".")
         }
-        return path.joined(separator: ".")
       }
-      let pointer = cards[index][.forEach]
-      if pointer == source || pointer.hasPrefix(source + "/") {
-        cards[index][.forEach] = "/results/\(new)\(pointer.dropFirst(source.count))"
+      var path = cards[index][.forEach].split(separator: "/", omittingEmptySubsequences: false)
+      if path.count > 2, ["results", "outputs"].contains(path[1]), path[2] == old {
+        path[2] = new[...]
+        cards[index][.forEach] = path.joined(separator: "/")
       }
     }
   }
@@ -85,7 +87,7 @@ enum StepInput {
     let (first, second) = (cards[index], cards[index + 1])
     cards.swapAt(index, index + 1)
     guard second.needs == [first[.name]], !second[.name].isEmpty, first[.when] == second[.when],
-      !(second[.forEach] + second[.condition]).contains(first[.name])
+      !(second[.forEach] + second[.condition] + second[.inputs]).contains(first[.name])
     else { return }
     for other in cards.indices where !cards[other].needs.contains(first[.name]) {
       cards[other].needs.replace([second[.name]], with: [first[.name]])

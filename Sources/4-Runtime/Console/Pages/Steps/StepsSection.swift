@@ -39,11 +39,19 @@ enum StepsSection {
       step.retries.map { $0 == 1 ? "1 retry" : "\($0) retries" },
       step.retryDelay.map { "retry delay \($0.exact)" },
       step.payload.isEmpty ? nil : "payload \(Payload(step.payload).excerpt)")
+    let rules = HTML.line(
+      step.inputs.isEmpty ? nil : "inputs \(HTML.labels(step.inputs))",
+      step.spread.map { $0 ? "on any matching host" : "on the run's host" },
+      step.shareWorkspace.map { $0 ? "shares the workspace" : "does not share the workspace" },
+      step.repeatOnChange.map { $0 ? "repeats if its inputs change" : "kept if its inputs change" },
+      step.retryScope == .unspecified
+        ? nil : step.retryScope == .flow ? "retries the whole sub-flow" : "retries each command")
     let process = HTML.line(
       step.user.isEmpty ? nil : "as \(HTML.code(step.user))", .labels(step.environment),
       HTML(step.secrets.map { "secret \(HTML.code($0.text))" }, separator: ", "),
       step.launcher.isEmpty ? nil : "via \(step.launcher)", .labels(step.launcherOptions))
-    return HTML([line, process].filter { !$0.isEmpty }.map { #"<div class="names">\#($0)</div>"# })
+    return HTML(
+      [line, rules, process].filter { !$0.isEmpty }.map { #"<div class="names">\#($0)</div>"# })
   }
 }
 

@@ -40,6 +40,7 @@ enum FlowText {
       switch node.phase {
       case .failed: Table.cut(why(node), to: 100)
       case .failedAllowed: "failed (allowed): " + Table.cut(why(node), to: 100)
+      case .treatedAsDone: "treated as done"
       case .cancelled: rejection(of: node).map { Table.cut($0, to: 200) } ?? "cancelled"
       case .skipped: "skipped" + (node.unmetCondition.map { ": " + $0 } ?? "")
       case .away, .paused: node.phase.rawValue.lowercased()
@@ -69,7 +70,8 @@ enum FlowText {
     let parts = FlowNode.Phase.allCases.compactMap { phase -> String? in
       let some = members.filter { $0.phase == phase }
       if phase == .completed { return "\(some.count) of \(members.count) COMPLETED" }
-      let list = [.failed, .failedAllowed, .away].contains(phase) ? ": " + names(some) : ""
+      let list =
+        [.failed, .failedAllowed, .treatedAsDone, .away].contains(phase) ? ": " + names(some) : ""
       return some.isEmpty ? nil : "\(some.count) \(phase.rawValue)\(list)"
     }
     let line = parts.joined(separator: ", ")
@@ -130,14 +132,16 @@ enum FlowText {
       + (approval.note.isEmpty ? "" : ": \(approval.note)")
   }
 
-  /// The reason for a node's state, the host of its command steps, and its outputs.
+  /// The reason for a node's state, its host, and its outputs.
   private static func details(_ node: FlowNode) -> String {
-    let outputs = node.outputs.map { "\($0.key)=\(Masker().mask($0.value, named: $0.key))" }
-    // The name of a host's node already says where its steps run.
-    let host = node.step.isEmpty && !node.host.isEmpty ? nil : node.execution?.runHostText
+    let outputs = node.outputs.map {
+      Label($0.key, Masker().mask($0.value, named: $0.key)).onOneLine
+    }
+    let reason =
+      node.treatedAsDone
+      ? Masker().mask(node.doneNote) : node.kept ? "kept from an earlier run" : why(node)
     return [
-      node.kept ? "kept from an earlier run" : why(node), host ?? "",
-      outputs.joined(separator: " "),
+      reason, node.hostText ?? "", outputs.map { "\($0.key)=\($0.value)" }.joined(separator: " "),
     ]
     .filter { !$0.isEmpty }.joined(separator: "; ")
   }
@@ -155,7 +159,7 @@ enum FlowText {
     switch phase {
     case .completed: "✓"
     case .failed: "✗"
-    case .failedAllowed: "!"
+    case .failedAllowed, .treatedAsDone: "!"
     case .away: "?"
     case .running: "▸"
     case .waiting, .paused, .planned: "·"

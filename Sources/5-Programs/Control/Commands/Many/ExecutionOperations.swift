@@ -108,6 +108,7 @@ struct ExecutionRequeue: ClusterCommand {
         clusterctl execution requeue 0000000D80001
         clusterctl execution requeue D80001 D80002 --failed --dry-run
         clusterctl execution requeue D80001 --from transform
+        clusterctl execution requeue D80001 --done check --note 'false alarm'
         clusterctl execution requeue D80001 --payload '{"month":"2027-03"}'
         clusterctl execution requeue --dead-letters --job report --error 'disk quota'
       """, aliases: ["retry", "rerun"])
@@ -137,6 +138,13 @@ struct ExecutionRequeue: ClusterCommand {
   var from: String?
   @Option(
     help: ArgumentHelp(
+      "Treat this failed step as done, and continue after it. STEP/#2 names one item, and HOST/STEP "
+        + "the step of one host. Repeatable.", valueName: "step"))
+  var done: [String] = []
+  @Option(help: ArgumentHelp("Why the steps count as done. --done requires it.", valueName: "text"))
+  var note = ""
+  @Option(
+    help: ArgumentHelp(
       "Fail unless the plan still has this fingerprint from --dry-run. Repeat it for each flow.",
       valueName: "hash"))
   var fingerprint: [String] = []
@@ -145,6 +153,13 @@ struct ExecutionRequeue: ClusterCommand {
 
   func validate() throws {
     if from == "" { throw ValidationError("--from requires the name of a step") }
+    if done.isEmpty, !note.isEmpty { throw ValidationError("--note has no effect without --done") }
+    if !done.isEmpty, targets.executions.isEmpty {
+      throw ValidationError("--done requires the ID of an execution")
+    }
+    if !done.isEmpty, note.isEmpty, !options.dryRun {
+      throw ValidationError("--done requires --note: say why the failed step counts as done")
+    }
     if wait, targets.executions.count != 1 || options.dryRun {
       throw ValidationError(
         "--wait requires exactly one execution, and cannot be used with --dry-run")
@@ -169,11 +184,11 @@ struct ExecutionRequeue: ClusterCommand {
       let confirmed = try await confirmPlans(selection, payload: payload, on: cluster)
       let answer = try await requeue(
         selection, options.dryRun, payload: payload, confirmed: confirmed, on: cluster)
-      Terminal.warn(answer.repetitionWarnings)
+      if confirmed.isEmpty { Terminal.warn(answer.repetitionWarnings + planWarnings(answer)) }
       guard wait, let id = answer.items.first?.requeuedAs, !id.isEmpty else {
         return try report(answer, on: cluster)
       }
-      if confirmed.isEmpty, answer.repeatsWork {
+      if confirmed.isEmpty, answer.repeatsWork || !done.isEmpty {
         Terminal.printError(answer.planLines.joined(separator: "\n"))
       }
       let made = try await cluster.execution(id)
@@ -242,10 +257,12 @@ struct ExecutionRequeue: ClusterCommand {
       Terminal.isOutputTerminal, Terminal.isErrorTerminal
     else { return [] }
     let listed = try await requeue(selection, true, payload: payload, on: cluster)
-    Terminal.warn(listed.repetitionWarnings)
-    if listed.repeatsWork {
+    let warnings = planWarnings(listed)
+    Terminal.warn(listed.repetitionWarnings + warnings)
+    if listed.repeatsWork || !warnings.isEmpty {
       Terminal.printError(listed.planLines.joined(separator: "\n"))
-      try options.confirmation.ask("repeat parts that have already completed")
+      try options.confirmation.ask(
+        listed.repeatsWork ? "repeat parts that have already completed" : "run this plan")
     } else if listed.items.contains(where: {
       $0.plan?.parts.isEmpty == false && $0.requeuedBefore != ""
     }) {
@@ -263,11 +280,18 @@ struct ExecutionRequeue: ClusterCommand {
       RequeueExecutionsRequest(
         selection: selection, keepDefinition: keepDefinition, failedOnly: failedOnly,
         payload: payload, validateOnly: validateOnly, fromStep: from ?? "",
-        fingerprints: fingerprint + confirmed))
+        fingerprints: fingerprint + confirmed, doneSteps: done, note: note))
+  }
+
+  private func planWarnings(_ answer: RequeueExecutionsResponse) -> [String] {
+    answer.items.flatMap { item in
+      let lead = answer.items.count > 1 ? "\(item.execution): " : ""
+      return item.plan?.warnings(doneSteps: done, from: "--from").map { lead + $0 } ?? []
+    }
   }
 
   private func report(_ answer: RequeueExecutionsResponse, on cluster: Cluster) throws {
-    let footer = options.dryRun || answer.repeatsWork ? answer.planLines : []
+    let footer = options.dryRun || answer.repeatsWork || !done.isEmpty ? answer.planLines : []
     Printer(format: cluster.output).list(answer.items, names: \.requeuedAs, footer: footer) {
       items, _ in
       var table = Table([.init("OLD"), .init("NEW"), .init("NOTE")])
