@@ -21,6 +21,9 @@ extension Job {
     job.strictOutputs = strictOutputs ?? is2027
     job.repeatOnChange = repeatOnChange ?? is2027
     if cleanupScope == .unspecified { job.cleanupScope = is2027 ? .run : .needs }
+    if event.utf8.starts(with: "execution.".utf8) || event.utf8.starts(with: "*".utf8) {
+      job.includeParts = includeParts ?? !is2027
+    }
     // In edition 2027, the unset keys of a step are decided by the job that the step runs.
     if !is2027 { job.steps = steps.map { $0.withEarlierDefaults(inWorkspace: workspace) } }
     return job
@@ -36,6 +39,7 @@ extension Job {
     let full = withEditionDefaults
     var job = steps.isEmpty ? self : full
     job.edition = edition == .none ? nil : edition.rawValue
+    job.includeParts = full.includeParts
     let hasScript = ([command] + steps.map(\.command)).contains { $0.utf8.contains(0x0A) }
     job.stopOnError = hasScript ? full.stopOnError : stopOnError
     if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }

@@ -7,15 +7,26 @@ public struct ManifestSource: Sendable {
   /// The names of a manifest's file. If a module has several of them, the first one is used.
   public static let fileNames = ["module.json", "module.yaml", "module.yml"]
 
-  /// The manifest as strict JSON.
+  /// The manifest as strict JSON, with the keys that the state machine reads.
   public let json: Bytes
-  private let yaml: YAMLNode?
+  private var spelling: ManifestSpelling
+  /// Whether positions in `json` differ from those in the text as it was written.
+  private let isConverted: Bool
 
   private static let limits = YAMLNode.Limits(values: 100_000, bytes: 1 << 20)
 
   /// - Parameter name: The module's name, if the manifest has none.
-  public init(json text: Bytes, name: String) {
-    (json, yaml) = (ManifestText.strict(text, name: name), nil)
+  public init(json text: Bytes, name: String) throws(YAMLError) {
+    let strict = ManifestText.strict(text, name: name)
+    spelling = ManifestSpelling { path in
+      let position = JSONPosition(path: path, in: strict)
+      return YAMLPosition(line: position.line, column: position.column)
+    }
+    // The cluster explains a syntax error.
+    let written = (try? JSON(parsing: strict)) ?? .null
+    let rewritten = try spelling.rewrite(written)
+    isConverted = rewritten != written
+    json = isConverted ? Bytes(rewritten.encoded.utf8) : strict
   }
 
   public init(yaml text: Bytes, name: String) throws(YAMLError) {
@@ -28,15 +39,15 @@ public struct ManifestSource: Sendable {
         "a manifest must be a single YAML document", at: documents[1].position,
         hint: "give each module its own directory")
     }
-    yaml = root
-    json = ManifestText.strict(
-      Bytes(root.json(as: Self.shape(of: "module")).encoded.utf8), name: name)
+    (spelling, isConverted) = (ManifestSpelling { root.nearest(to: $0).position }, true)
+    let rewritten = try spelling.rewrite(root.json(as: Self.shape(of: "module")))
+    json = ManifestText.strict(Bytes(rewritten.encoded.utf8), name: name)
   }
 
   /// Reads the `manifest` of a request: JSON, YAML, or YAML in a JSON string, as REST carries it.
   public init(request text: Bytes, name: String) throws(YAMLError) {
     if YAMLNode.looksLikeJSON(text) || !text.contains(UInt8(ascii: ":")) {
-      self.init(json: text, name: name)
+      try self.init(json: text, name: name)
     } else {
       try self.init(
         yaml: (try? JSON(parsing: text))?.text.map { Bytes($0.utf8) } ?? text, name: name)
@@ -44,13 +55,14 @@ public struct ManifestSource: Sendable {
   }
 
   /// Returns the position of a field that an error names, such as `manifest/capabilities/routes/0`.
-  /// Returns nil if the manifest is not YAML, or the field is not a path into the manifest.
+  /// Returns nil if the manifest is used as it was written, or if the field is not a path into the manifest.
   public func position(ofField field: String) -> YAMLPosition? {
     let steps = field.split(whereSeparator: "/.[]".contains).map { String($0) }
-    return steps.first == "manifest" ? yaml?.nearest(to: Array(steps[1...])).position : nil
+    return isConverted && steps.first == "manifest"
+      ? spelling.position(of: Array(steps[1...])) : nil
   }
 
-  /// Adds the line in the YAML text to a failure that names a field of the manifest.
+  /// Adds the line in the written text to a failure that names a field of the manifest.
   public func locating(_ failure: Failure) -> Failure {
     guard let position = position(ofField: failure.violations.first?.field ?? "") else {
       return failure
@@ -62,7 +74,7 @@ public struct ManifestSource: Sendable {
     return located
   }
 
-  /// Replaces a position in `json` with the position in the YAML text.
+  /// Replaces a position in `json` with the position in the written text.
   public func locating(_ problem: ValidateManifestResponse.Problem)
     -> ValidateManifestResponse.Problem
   {
@@ -75,20 +87,22 @@ public struct ManifestSource: Sendable {
 
   /// The type of a key in `keyTypes`. A list has the type of its items.
   enum KeyType {
-    case text, flag, json
+    case text, flag, number, duration, json
     case object(String)
   }
 
   private static func shape(of part: String) -> YAMLShape {
     .fields { key, mapping in
+      let key = JobKeys.camelCase(key)
       switch keyTypes["\(part).\(key)"] {
-      case nil: return .any
+      case nil, .number, .duration: return .any
       case .text: return .text
       case .flag: return .flag
       case .object(let inner): return shape(of: inner)
       case .json:
         if ["schema", "payloadSchema"].contains(key) { return .schema }
-        let contentType = mapping["contentType"]?.json(as: .text).text ?? ""
+        let contentType =
+          (mapping["contentType"] ?? mapping["content_type"])?.json(as: .text).text ?? ""
         return ["", "application/json"].contains(contentType) ? .any : .text
       }
     }

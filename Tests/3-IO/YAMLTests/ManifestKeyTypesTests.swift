@@ -19,16 +19,14 @@ import Testing
 
   private static var source: String {
     let rows = ManifestPart.allCases.flatMap { part in
-      part.keys.compactMap { key in
-        keyType(of: key.value).map { "    \"\(part).\(key.name)\": \($0)," }
-      }
+      part.keys.map { "    \"\(part).\($0.name)\": \(keyType(of: $0.value))," }
     }
     return """
       // Generated from `ManifestPart`; do not edit. To update this file, run:
       // \(command)
 
       extension ManifestSource {
-        /// The types of a manifest's keys, except for numbers, durations and sizes.
+        /// The types of a manifest's keys.
         static let keyTypes: [String: KeyType] = [
       \(Set(rows).sorted().joined(separator: "\n"))
         ]
@@ -37,10 +35,11 @@ import Testing
       """
   }
 
-  private static func keyType(of value: ManifestKey.Value) -> String? {
+  private static func keyType(of value: ManifestKey.Value) -> String {
     switch value {
     case .text, .texts, .choice, .choices, .time, .interval, .labels, .pointers: ".text"
-    case .number, .numberOrPercent, .numbers, .duration, .size: nil
+    case .number, .numberOrPercent, .numbers, .size: ".number"
+    case .duration: ".duration"
     case .flag: ".flag"
     case .json: ".json"
     case .object(let inner), .list(let inner): ".object(\"\(inner)\")"

@@ -31,7 +31,7 @@ import Units
     for (part, name) in parts {
       let type = Control.MessageType(named: name)
       for key in part.keys.map(\.name) where key != "schedules" {
-        let short = ShortForm.paths[name]?[key].flatMap { type[$0] }
+        let short = JobKeys.paths[name]?[key].flatMap { type[$0] }
         #expect(short != nil || type.fields.contains { $0.jsonName == key }, "\(part).\(key)")
       }
     }

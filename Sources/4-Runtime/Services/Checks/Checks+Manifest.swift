@@ -97,13 +97,16 @@ extension Checks {
   /// Returns the error in a listener's filter, if any. Apply also rejects an invalid filter, but
   /// does not say why.
   static func filterFailure(at pointer: String, in manifest: JSON) -> Failure? {
-    guard let text = manifest.value(at: pointer)?.text else { return nil }
+    manifest.value(at: pointer)?.text.flatMap { filterFailure($0, field: "manifest\(pointer)") }
+  }
+
+  static func filterFailure(_ text: String, field: String) -> Failure? {
     do throws(Failure) {
       try EventMatcher.check(EventFilter(predicate: text), field: "filter")
       return nil
     } catch {
       var failure = Failure.field(
-        "manifest\(pointer)", error.reason, error.violations.first?.description ?? error.message)
+        field, error.reason, error.violations.first?.description ?? error.message)
       failure.metadata = error.metadata
       return failure
     }

@@ -57,6 +57,10 @@ struct Checks: Sendable {
     for (index, step) in job.steps.enumerated() {
       try Checks.json(step.payload, "", at: "\(path).steps[\(index)].payload")
     }
+    if !job.filter.isEmpty, let failure = Checks.filterFailure(job.filter, field: "\(path).filter")
+    {
+      throw failure
+    }
     try Checks.masking(rules: job.masking?.rules ?? [], at: "\(path).masking.rules")
     if !job.payloadSchema.isEmpty {
       try Checks.json(job.payloadSchema, "", at: "\(path).payload_schema")

@@ -151,11 +151,11 @@ extension Checks {
     if case .object = manifest, manifest["name"] == nil {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
     }
-    if version.follows(.listenerFilters),
-      case .array(let listeners) = manifest["capabilities"]?["events"]?["listeners"]
-    {
-      for index in listeners.indices.prefix(ManifestCheck.maxItems) {
-        let pointer = "/capabilities/events/listeners/\(index)/filter"
+    for list in ["/capabilities/events/listeners", "/capabilities/jobs/handlers"] {
+      guard version.follows(.listenerFilters), case .array(let jobs)? = manifest.value(at: list)
+      else { continue }
+      for index in jobs.indices.prefix(ManifestCheck.maxItems) {
+        let pointer = "\(list)/\(index)/filter"
         if let failure = Checks.filterFailure(at: pointer, in: manifest) { throw failure }
       }
     }

@@ -121,8 +121,7 @@ extension Refusal {
       "the source 'carillon' is reserved for built-in events: choose another source"
     case .jsonSyntax(_, let line, let column): "invalid JSON at line \(line), column \(column)"
     case .wrongType(_, let expected): "expected \(expected.name)"
-    case .unknownMember(_, let allowed):
-      "unknown key: the allowed keys are \(allowed.joined(separator: ", "))"
+    case .unknownMember(let field, let allowed): Refusal.unknown(field, among: allowed)
     case .meaningless(let field): "\(Refusal.whyMeaningless(field)): omit it"
     case .numberExpected(_, let minimum, let maximum):
       "expected a whole number between \(minimum) and \(maximum)"
@@ -426,6 +425,26 @@ extension Refusal {
   }
 
   /// Names the condition under which a field would have an effect, if there is one.
+  /// Describes an unknown key of a manifest, or an unknown choice, which has the same refusal.
+  private static func unknown(_ field: String, among allowed: [String]) -> String {
+    let keys = ManifestPart.allCases.flatMap(\.keys)
+    let isChoice = keys.contains {
+      switch $0.value {
+      case .choice(let words), .choices(let words): words.starts(with: allowed)
+      default: false
+      }
+    }
+    if isChoice || !field.hasPrefix("manifest") {
+      return "invalid value: use one of \(allowed.joined(separator: ", "))"
+    }
+    let nested = keys.filter { allowed.contains($0.name) }.flatMap { key -> [String] in
+      guard case .object(let part) = key.value else { return [] }
+      return part.keys.map { "\(key.name).\($0.name)" }
+    }
+    let key = String(field.split(separator: "/").last ?? "")
+    return "unknown key: " + JobKeys.hint(forUnknown: key, among: allowed, nested: nested)
+  }
+
   private static func whyMeaningless(_ field: String) -> String {
     switch field.split(whereSeparator: { $0 == "." || $0 == "/" }).last {
     case "on": "this field has no effect unless the channel is subscribed to all jobs or to modules"
@@ -437,6 +456,8 @@ extension Refusal {
       a deduplication window has no effect unless duplicates are throttled or debounced: remove \
       the window, or set the deduplication rule's 'conflict' (--on-duplicate) to THROTTLE or DEBOUNCE
       """
+    case "filter", "coalesce", "reenter", "include_parts", "includeParts":
+      "this field has no effect unless the job has an event"
     case "anchorTime": "an anchor time has no effect unless the schedule is an interval ('every')"
     default: "this field has no effect here"
     }

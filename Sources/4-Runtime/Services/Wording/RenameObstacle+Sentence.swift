@@ -19,7 +19,7 @@ extension RenameObstacle {
       case .freeze:
         "a freeze\(name) covers only one of the two names: wait for the freeze, or end it"
       case .listener:
-        "a listener of a module\(name) selects events by job: put both names in its filter"
+        "a job or module\(name) has a listener that selects events by job: put both names in its filter"
       case .consumer: "a consumer\(name) selects events by job: put both names in its filter"
       case .alert:
         "it has an unresolved alert under this name: rename the job after it has recovered"

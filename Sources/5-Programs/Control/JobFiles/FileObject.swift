@@ -74,7 +74,7 @@ struct FileObject {
   /// The position of the value, such as `jobs.json, line 12`.
   var place: String {
     switch source {
-    case .json(let text): "\(file), line \(JSONLayout.line(of: path, in: text))"
+    case .json(let text): "\(file), line \(JSONPosition(path: path, in: text).line)"
     case .yaml(let document): "\(file), line \(document.nearest(to: path).position.line)"
     }
   }
@@ -99,7 +99,7 @@ struct FileObject {
       guard let next = members.first(where: { FileObject.isSame($0.key, part) }) else { break }
       found = next
     }
-    let short = ShortForm.paths.values.joined().first {
+    let short = JobKeys.paths.values.joined().first {
       refusal.field == "\(prefix).\($0.value)" && self[$0.key]?.json.objectMembers == nil
         && self[$0.key] != nil
     }
@@ -164,7 +164,7 @@ struct FileObject {
       if json.text == "all" { return ["undoes_all": .number(1)] }
       if json.text == "none" || json == .array([]) { return ["undoes_nothing": .number(1)] }
     }
-    guard let path = ShortForm.paths[type.name]?[key], let field = type[path],
+    guard let path = JobKeys.paths[type.name]?[key], let field = type[path],
       json.objectMembers == nil || type[key] == nil
     else { return nil }
     // An `on` that a template has left empty must not select every host.
@@ -247,28 +247,11 @@ struct FileObject {
           "the field is read-only", hint: "remove it; 'clusterctl job export' omits such fields")
         : problem("the field is deprecated", hint: "remove it")
     }
-    let names = type.fields.map(\.jsonName) + others
-    if let hint = hintForFlagName(among: names) { return problem("unknown field", hint: hint) }
-    let nested = type.leaves.filter { $0.path.contains(".") }.first {
-      FileObject.isSame(key, $0.field.name) || FileObject.isSame(key, $0.path)
-    }
-    let hint =
-      nested.map { "set it as \($0.field.jsonName) inside the object \($0.path.topLevelField)" }
-      ?? Suggestion.nearest(to: key, in: names).map { "did you mean \($0)?" }
+    let short = (JobKeys.paths[type.name] ?? [:]).keys.sorted()
+    let names = type.fields.map(\.jsonName) + others + short.filter { type[$0] == nil }
+    let nested = type.leaves.map { JobKeys.camelCase($0.path) }.filter { $0.contains(".") }
     return problem(
-      "unknown field", hint: hint ?? "valid fields: \(names.joined(separator: ", "))")
-  }
-
-  /// Returns a hint if the key is the name of a flag whose field has an unrelated name.
-  private func hintForFlagName(among names: [String]) -> String? {
-    switch key {
-    case "via": names.contains("launcher") ? "did you mean launcher?" : nil
-    case "with": names.contains("launcherOptions") ? "did you mean launcherOptions?" : nil
-    case "param", "params", "parameters":
-      names.contains("payloadSchema")
-        ? #"define each parameter in payloadSchema, as a property with "x-variable": true"# : nil
-    default: nil
-    }
+      "unknown field", hint: JobKeys.hint(forUnknown: key, among: names, nested: nested))
   }
 
   func members() throws(Problem) -> [FileObject] {

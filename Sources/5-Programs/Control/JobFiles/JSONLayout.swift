@@ -1,23 +1,8 @@
 package import Units
 
-/// Finds positions in valid JSON text and indents it. A parsed tree has no layout.
+/// Indents valid JSON text. A parsed tree has no layout.
 package enum JSONLayout {
   private static let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
-
-  /// Returns the line on which the value at `path` starts. If that value does not exist, returns
-  /// the line of the innermost enclosing value.
-  ///
-  /// - Parameter path: Object keys, and array indexes as strings.
-  static func line(of path: [String], in text: Bytes) -> Int {
-    var cursor = JSONCursor(text)
-    var offset = cursor.skipValue().lowerBound
-    for step in path {
-      cursor = JSONCursor(text, at: offset)
-      guard cursor.enter(Bytes(step.utf8)), let start = cursor.skipValue().first else { break }
-      offset = start
-    }
-    return 1 + text.prefix(offset).count { $0 == UInt8(ascii: "\n") }
-  }
 
   /// Formats JSON with one member or element per line, so that files can be compared with diff.
   package static func indented(_ text: Bytes) -> Bytes {

@@ -1,27 +1,7 @@
 internal import Messages
 
-/// The shorter ways to write a field in a job file: the keys of a manifest, and the values of the flags
-/// `--on` and `--target`.
+/// The values of the short keys in `JobKeys.paths` that have a syntax of their own.
 enum ShortForm {
-  /// Maps each message to its short keys and the paths of their fields.
-  static let paths: [String: [String: String]] = [
-    Job.typeName: [
-      "timezone": "zone", "retries": "retry.retries", "timeout": "timeouts.attempt",
-      "startWithin": "timeouts.start_within", "withoutContact": "timeouts.without_contact",
-      "totalTimeout": "timeouts.total", "progressTimeout": "timeouts.progress",
-      "finishWithin": "timeouts.finish_within", "killGrace": "timeouts.kill_grace",
-      "concurrency": "concurrency.limit", "concurrencyPerKey": "concurrency.limit_per_key",
-      "concurrencyPointer": "concurrency.key_pointer", "on": "placement.required",
-      "target": "target.mode",
-    ],
-    Schedule.typeName: [
-      "timezone": "zone", "every": "interval.every", "anchorTime": "interval.anchor_time",
-      "at": "at_time",
-    ],
-    ResourceLimits.typeName: ["cpuMilliseconds": "cpu_time"],
-    ExclusionWindow.typeName: ["timezone": "zone"],
-  ]
-
   /// Parses a value that has a syntax of its own. Returns nil if it is written like its field.
   static func values(_ text: String, forKey key: String) throws -> FieldValues? {
     switch key {

@@ -25,7 +25,7 @@ package struct ModuleManifest {
   /// The path of the file, which begins with the directory as the user gave it.
   package let path: String
   let source: ManifestSource
-  /// The manifest as strict JSON with a name. The values of a JSON file keep their positions.
+  /// The manifest as strict JSON with a name, and with the keys that the cluster reads.
   package var text: Bytes { source.json }
   /// The absolute path of the module's directory.
   package let root: String
@@ -57,7 +57,7 @@ package struct ModuleManifest {
     do throws(YAMLError) {
       source =
         FileFormat(ofName: path) == .json
-        ? ManifestSource(json: text, name: name) : try ManifestSource(yaml: text, name: name)
+        ? try ManifestSource(json: text, name: name) : try ManifestSource(yaml: text, name: name)
     } catch {
       throw JSONFile.problem(error, in: text, of: path)
     }

@@ -41,7 +41,7 @@ struct LocalLease {
         status: job == nil ? .usage : .missing)
     }
     (definition, named, definitions) = (found, found, check.definitions)
-    pattern = module.listeners.first { $0.job == found.name }?.event
+    pattern = found.listenerPattern
   }
 
   /// Narrows the lease to one step of the job. A job with steps cannot run as a whole.

@@ -10,7 +10,7 @@ extension FieldTable<Job> {
   static let job = FieldTable(
     [
       general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch, flows,
-      startLimits, attemptRules, requestRules,
+      startLimits, attemptRules, requestRules, listening,
     ].flatMap { $0 })
 
   static let maxDuration = TimeSpan.hours(24 * 30)
@@ -81,6 +81,15 @@ extension FieldTable<Job> {
     JobField(
       "import_record", \.importRecord, since: .v10,
       check: { record, field throws(Refusal) in try Bounds.check(text: record, field, 16 << 10) }),
+  ]
+
+  /// The fields that make a job a listener. `Listener.check` validates them together.
+  static let listening: [JobField] = [
+    row("event", \.event, "event", .text(max: 255), since: .v12),
+    row("filter", \.filter, "filter", .text(max: Filter.maxBytes), since: .v12),
+    row("coalesce", \.coalesce, "coalesce", .flag, since: .v12),
+    row("reenter", \.reenter, "reenter", .number(0...1_000), since: .v12),
+    row("include_parts", \.includeParts, "includeParts", .optional(.flag), since: .v12),
   ]
 
   private static let resources: [JobField] = [

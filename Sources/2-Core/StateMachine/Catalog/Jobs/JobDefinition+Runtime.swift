@@ -33,6 +33,8 @@ extension JobDefinition {
   /// The job's steps as they were written.
   public var definedSteps: [FlowStep] { message.steps }
 
+  public var listenerPattern: String? { policy.listener?.value.pattern }
+
   /// Makes the job run the files in the module's bundle, or the worker's own files if `module` is
   /// nil.
   mutating func useFiles(of module: ModuleState?) {

@@ -21,6 +21,7 @@ public struct JobPolicy: Hashable, Sendable {
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
   var requests: Boxed<RequestRules>?
+  var listener: Boxed<Listener>?
 
   init() {}
 
@@ -37,5 +38,6 @@ public struct JobPolicy: Hashable, Sendable {
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
     requests = RequestRules(job).map(Boxed.init)
+    listener = Listener(job).map(Boxed.init)
   }
 }

@@ -27,6 +27,9 @@ enum JobValidation {
       try LaunchCheck.parameters(of: job, "\(path).payload_schema")
     }
     if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, "\(path).steps") }
+    if version.follows(.oneDefinitionLanguage) {
+      try Listener.check(job, at: version) { "\(path).\($0)" }
+    }
     return JobDefinition(job, at: version)
   }
 
@@ -133,6 +136,9 @@ enum JobValidation {
     if mask.contains("command"), new.isCommand { (base.handler, base.steps) = ("", []) }
     if mask.contains("handler"), !new.handler.isEmpty { (base.command, base.steps) = ("", []) }
     if mask.contains("steps"), !new.steps.isEmpty { (base.handler, base.command) = ("", "") }
+    if mask.contains("event"), new.event.isEmpty {
+      for field in FieldTable.listening { field.copy(Job(), &base) }
+    }
     // A wave's size is either a number of hosts or a percentage, so setting one clears the other.
     if mask.contains("target.wave") { base.target?.wavePercent = 0 }
     if mask.contains("target.wave_percent"), new.target.orEmpty.wavePercent > 0 {

@@ -5,7 +5,7 @@ extension StateMachine {
   static let jobFields: [Filter.Field] = [
     .init("name", .name), "module", "queue", "handler", .init("enabled", .flag),
     .init("create_time", .time),
-    "owner", "command", "user", "host", .init("failing", .flag),
+    "owner", "command", "user", "event", "host", .init("failing", .flag),
     .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
     "labels.",
   ]
@@ -21,6 +21,7 @@ extension StateMachine {
     case "handler": return .text(jobs[version: current].definition.handler)
     case "command": return .text(jobs[version: current].definition.message.command)
     case "user": return .text(jobs[version: current].definition.message.user)
+    case "event": return .text(jobs[version: current].definition.listenerPattern ?? "")
     case "enabled": return .flag(jobs[version: current].definition.isEnabled)
     case "create_time": return .time(jobs[job: slot].created)
     case "failing": return .flag(jobs[job: slot].counts.statistics.failingSince != nil)

@@ -145,6 +145,9 @@ extension StateMachine {
         return (.listener, module.name)
       }
     }
+    for listener in listenersOfJobs where listener.options.matcher?.separates(old, new) == true {
+      return (.listener, jobs.slot(of: listener.job).map { jobs[job: $0].name } ?? "")
+    }
     for consumer in consumers.resources.all where consumer.definition.matcher.separates(old, new) {
       return (.consumer, consumer.name)
     }

@@ -95,6 +95,7 @@ extension StateMachine {
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
     noteRevision(of: slot, after: nil, &output)
     watchBoots(for: slot, &output)
+    noteListener(of: slot)
     updateWatch(of: slot, &output)
     if oneOff == nil { announceJob("job.created", slot, principal, &output) }
     return slot
@@ -157,6 +158,7 @@ extension StateMachine {
   ) {
     recordEarlierVersions(of: slot, current: previous, &output)
     let old = jobs[job: slot].current
+    noteListener(of: slot)
     let moved = moveVersions(of: slot, to: definition)
     entry.versionedJob = jobs[job: slot].id
     var version = JobVersion()
@@ -194,7 +196,8 @@ extension StateMachine {
   }
 
   /// Writes a job and its newest definition.
-  func put(job slot: Int32, _ output: inout ApplyOutput) {
+  mutating func put(job slot: Int32, _ output: inout ApplyOutput) {
+    noteListener(of: slot)
     output.put(
       Keys.key(.job, jobs[job: slot].id),
       jobs[job: slot].encoded(jobs[version: jobs[job: slot].current].definition))
@@ -270,6 +273,7 @@ extension StateMachine {
   /// them.
   mutating func removeJob(_ slot: Int32, _ output: inout ApplyOutput) {
     let id = jobs[job: slot].id
+    noteListener(of: slot)
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)

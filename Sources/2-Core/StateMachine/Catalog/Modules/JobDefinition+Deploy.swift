@@ -33,6 +33,12 @@ extension JobDefinition {
     } else if job.launcher != new.launcher {
       job.launcherOptions = present.launcherOptions
     }
+    // A filter belongs to one event, so a manifest that changes either replaces the whole listener.
+    if job.event.isEmpty || new.event != old.event
+      || !new.filter.utf8.elementsEqual(old.filter.utf8)
+    {
+      for field in FieldTable.listening { field.copy(new, &job) }
+    }
     // One side turned `reuse` on, and the other chose a handler or a secret that rules it out.
     if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
     if version.follows(.stepsOnHosts) {

@@ -28,7 +28,10 @@ extension Manifest {
       job.retry = RetryPolicy(retries: defaults.attempts - 1)
       job.timeouts = Timeouts(attempt: defaults.timeout)
     }
-    for field in Manifest.jobFields {
+    // Earlier versions accept some of the newer keys in a listener, but do not store them in its job.
+    let rule = VersionRule.oneDefinitionLanguage
+    for field in Manifest.jobFields
+    where version.follows(rule) || !field.since.rawValue.follows(rule) {
       try item.read(field, into: &job)
       if field.path == "handler", !isCommand, !item.gives("steps") || item.gives("handler") {
         try Manifest.check(path: job.handler, item.field("handler"))
@@ -68,6 +71,9 @@ extension Manifest {
       try LaunchCheck.parameters(of: job, item.field("payloadSchema"))
     }
     if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, item.field("steps")) }
+    if version.follows(rule) {
+      try Listener.check(job, at: version) { item.field(JobKeys.camelCase($0)) }
+    }
     return job
   }
 

@@ -121,6 +121,7 @@ struct Manifest {
     }
     var listener = ModuleState.Subscription(pattern: pattern, definition: definition(of: job))
     listener.options = try ListenerOptions(item)
+    listener.options.includesParts = job.withEditionDefaults.includeParts ?? true
     return listener
   }
 

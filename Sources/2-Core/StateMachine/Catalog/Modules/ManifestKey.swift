@@ -160,12 +160,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   ]
 
   private static let listenerKeys = [
-    ManifestKey(
-      "event", .text(maximum: 255), "",
-      """
-      The event name or pattern to listen for: `vm.created`, `vm.*` for any one segment, or \
-      `vm.**` for everything below `vm`.
-      """),
+    ManifestKey("event", .text(maximum: 255), "", ""),
     ManifestKey(
       "name", .text(maximum: 255), "the name of the handler's file",
       "The name of the listener's job."),
@@ -175,7 +170,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     var key = key
     if key.name == "enabled" { key.since = .v9 }
     if key.name == "payloadSchema" { key.since = .v10 }
-    return ["schedule", "timezone", "atBoot"].contains(key.name) ? nil : key
+    let isListed = (listenerKeys + ListenerOptions.keys).contains { $0.name == key.name }
+    return isListed || ["schedule", "timezone", "atBoot"].contains(key.name) ? nil : key
   }
 
   private static let schedules = ManifestKey(

@@ -253,7 +253,7 @@ extension StateMachine {
       modules.modules[index] = module
     }
     output.put(Keys.key(.module, module.id), module.encoded())
-    events.rebuild(from: modules.modules)
+    rebuildListeners()
   }
 
   private mutating func announceModule(

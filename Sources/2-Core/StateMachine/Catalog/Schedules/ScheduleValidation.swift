@@ -1,4 +1,4 @@
-public import Messages
+import Messages
 import Units
 
 /// Validates schedule messages and converts them to definitions. Cron expressions are validated by
@@ -148,21 +148,5 @@ enum ScheduleValidation {
   ) throws(Refusal) -> Schedule {
     try FieldTable.schedule.merge(
       base, new, mask, keys: ["name", "job"], of: .schedule, at: version)
-  }
-}
-
-extension Interval.Unit {
-  /// The unit's suffix, such as the `m` in `@every 90m`. Nil for an unspecified or unknown unit.
-  public var ending: String? {
-    switch self {
-    case .second: "s"
-    case .minute: "m"
-    case .hour: "h"
-    case .day: "d"
-    case .week: "w"
-    case .month: "mo"
-    case .year: "y"
-    case .unspecified, .unrecognized: nil
-    }
   }
 }

@@ -12,6 +12,7 @@ extension StateMachine {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     entry.versionedJob = .none
     defer { if !entry.revisions.isEmpty { writeRevisions(of: command, &output) } }
+    defer { if events.isStale { rebuildListeners() } }
     do throws(Refusal) {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)

@@ -285,7 +285,7 @@ extension StateMachine {
       sessions[index].leases = leases.sorted { token(of: $0) < token(of: $1) }
     }
     finishLoadingLimits()
-    events.rebuild(from: modules.modules)
+    rebuildListeners()
     for slot in jobs.order where !jobs[job: slot].deletion.allowsRetries {
       insert(sweep(of: slot))
     }

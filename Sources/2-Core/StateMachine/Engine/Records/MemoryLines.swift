@@ -65,7 +65,7 @@ extension StateMachine {
     case .module:
       for module in modules.modules { add("module", module.encoded(), "\(module.id)") }
       // Build one matching event name for each pattern, such as `vm.x` for `vm.*`.
-      let names = modules.modules.flatMap(\.listeners).map { listener in
+      let names = events.allListeners.map { listener in
         String(listener.pattern.map { $0 == "*" ? "x" : $0 })
       }
       for name in Set(names).sorted() {

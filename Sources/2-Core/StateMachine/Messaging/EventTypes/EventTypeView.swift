@@ -20,11 +20,9 @@ struct EventTypeView {
       emitters += module.emitters.map { (module.name, TypePattern($0.key)) }
       emitters += module.routes.map { ("\(module.name)/\($0.name)", TypePattern($0.event)) }
     }
-    for module in machine.modules.modules where module.isEnabled {
-      for listener in module.listeners where visibility.shows(job: listener.job) {
-        guard let slot = machine.jobs.slot(of: listener.job) else { continue }
-        listeners.append((machine.jobs[job: slot].name, TypePattern(listener.pattern)))
-      }
+    for listener in machine.events.allListeners where visibility.shows(job: listener.job) {
+      guard let slot = machine.jobs.slot(of: listener.job) else { continue }
+      listeners.append((machine.jobs[job: slot].name, TypePattern(listener.pattern)))
     }
     for consumer in machine.consumers.resources.all where visibility.shows(name: consumer.name) {
       let matcher = consumer.definition.matcher

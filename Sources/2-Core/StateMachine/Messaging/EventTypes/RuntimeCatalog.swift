@@ -12,7 +12,7 @@ enum RuntimeCatalog {
 
   private static let recovery = "from_cluster from_index from_term node name done_time held? note?"
   private static let consumer = "consumer version offset"
-  private static let execution = "execution job state attempt parent? reason?"
+  private static let execution = "execution job state attempt parent? part? reason?"
   private static let decision = "execution job principal? note?"
   private static let freeze = "freeze scope filter? note? until_time? principal?"
   private static let job = "job id version principal?"
@@ -127,7 +127,7 @@ enum RuntimeCatalog {
     case "due", "first", "last", "paused_from", "paused_until", "until_time", "done_time",
       "snapshot_time":
       #"{"type":"string","format":"date-time"}"#
-    case "held": #"{"type":"boolean"}"#
+    case "held", "part": #"{"type":"boolean"}"#
     case "chain": #"{"type":"array","items":{"type":"string"}}"#
     default: #"{"type":"string"}"#
     }

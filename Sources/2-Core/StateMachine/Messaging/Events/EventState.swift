@@ -15,6 +15,9 @@ struct EventState: Sendable {
   private var exact: [String: [Listener]] = [:]
   /// Listeners with `*` in their pattern.
   private var patterns = PatternIndex<Listener>()
+  private(set) var allListeners: [Listener] = []
+  /// Whether a listener's job has changed since the last `rebuild`.
+  var isStale = false
 
   init() {}
 
@@ -72,16 +75,16 @@ struct EventState: Sendable {
     return true
   }
 
-  mutating func rebuild(from modules: [ModuleState]) {
-    exact = [:]
-    patterns = PatternIndex()
-    for module in modules where module.isEnabled {
-      for listener in module.listeners {
-        if listener.pattern.contains("*") {
-          patterns.insert(listener, under: listener.pattern)
-        } else {
-          exact[listener.pattern, default: []].append(listener)
-        }
+  mutating func rebuild(from modules: [ModuleState], and own: [Listener] = []) {
+    (exact, patterns, isStale) = ([:], PatternIndex(), false)
+    let replaced = Set(own.map(\.job))
+    allListeners =
+      modules.filter(\.isEnabled).flatMap(\.listeners).filter { !replaced.contains($0.job) } + own
+    for listener in allListeners {
+      if listener.pattern.contains("*") {
+        patterns.insert(listener, under: listener.pattern)
+      } else {
+        exact[listener.pattern, default: []].append(listener)
       }
     }
   }

@@ -1,7 +1,7 @@
-import Messages
+public import Messages
 public import Units
 
-/// A module's handler that is started by events.
+/// A job that is started by events.
 public struct Listener: Sendable, Hashable {
   /// The events to listen to, such as `vm.created`, `vm.*` (one more part) or `vm.**` (one or more
   /// parts).
@@ -15,6 +15,38 @@ public struct Listener: Sendable, Hashable {
     self.job = job
   }
 
+  /// Returns the listener that a job defines with `event`, still without the job's id.
+  init?(_ job: Job) {
+    guard !job.event.isEmpty else { return nil }
+    self.init(pattern: job.event, job: .none)
+    guard options.setPredicate(job.filter) else { return nil }
+    (options.coalesces, options.reenter) = (job.coalesce, job.reenter)
+    options.includesParts = job.withEditionDefaults.includeParts ?? true
+  }
+
+  /// Validates the fields that make a job a listener.
+  /// - Parameter field: returns the path of a field in the request, given its name in the API.
+  static func check(_ job: Job, at version: UInt32, field: (String) -> String) throws(Refusal) {
+    guard !job.event.isEmpty else {
+      guard let option = FieldTable.listening.first(where: { !$0.isSame(job, Job()) }) else {
+        return
+      }
+      throw .meaningless(field(option.path))
+    }
+    if let refusal = Names.refuse(pattern: job.event, field("event"), at: version) { throw refusal }
+    try Bounds.check(text: job.filter, field("filter"), Filter.maxBytes)
+    if Listener(job) == nil { throw .badFilter(field("filter")) }
+    guard job.reenter <= 1_000 else {
+      throw .outOfRange(field("reenter"), value: Int64(job.reenter), minimum: 0, maximum: 1_000)
+    }
+    if job.coalesce, job.deduplication != nil {
+      throw .exclusive(field("deduplication"), other: "coalesce")
+    }
+    if !job.payloadSchema.isEmpty, job.parameters == nil {
+      throw .badLaunch(field("payload_schema"), rule: .listenerSchemaWithoutParameters, text: "")
+    }
+  }
+
   var reenter: UInt32 {
     get { options.reenter }
     set { options.reenter = newValue }
@@ -26,37 +58,26 @@ public struct Listener: Sendable, Hashable {
 
   func passesFilter(_ event: EventRecord, work: inout Int) -> Bool {
     if event.isPing, options.matcher?.asksForPings != true { return false }
+    if !options.includesParts, event.isAboutPart { return false }
     return options.matcher?.matches(event, work: &work) ?? true
   }
 }
 
-/// A listener's options in a manifest, apart from its events and its job.
+/// A listener's options, apart from its events and its job.
 struct ListenerOptions: Sendable, Hashable {
   /// A matcher that has only a predicate, or nil if the listener has no filter.
   private(set) var matcher: EventMatcher?
   var coalesces = false
   /// How many times a chain that has already passed through the listener may start it again.
   var reenter: UInt32 = 0
+  /// Whether the events of a run's hosts start the listener too.
+  var includesParts = true
 
+  /// The keys that manifests had before these options became fields of a job.
   static let keys = [
-    ManifestKey(
-      "filter", .text(maximum: Filter.maxBytes), "all events",
-      "A filter that selects the events that start the listener, such as `payload.size > 10`.",
-      since: .v9),
-    ManifestKey(
-      "coalesce", .flag, "`false`",
-      """
-      Whether to keep at most one unfinished execution for each event key. When that execution ends, \
-      one more starts with the newest event that arrived in the meantime.
-      """,
-      since: .v9),
-    ManifestKey(
-      "reenter", .number(0...1_000), "0",
-      """
-      How many more times the listener may run for events that its own execution caused, directly or \
-      through other listeners. The default prevents loops.
-      """,
-      since: .v9),
+    ManifestKey("filter", .text(maximum: Filter.maxBytes), "", "", since: .v9),
+    ManifestKey("coalesce", .flag, "", "", since: .v9),
+    ManifestKey("reenter", .number(0...1_000), "", "", since: .v9),
   ]
 
   init() {}
@@ -76,10 +97,11 @@ struct ListenerOptions: Sendable, Hashable {
     (predicate.utf8.elementsEqual(old.predicate.utf8) ? [] : ["filter"])
       + (coalesces == old.coalesces ? [] : ["coalesce"])
       + (reenter == old.reenter ? [] : ["reenter"])
+      + (includesParts == old.includesParts ? [] : ["includeParts"])
   }
 
   /// Returns false if the text is not a valid filter.
-  private mutating func setPredicate(_ text: String) -> Bool {
+  fileprivate mutating func setPredicate(_ text: String) -> Bool {
     guard !text.isEmpty else { return true }
     matcher = try? EventMatcher(EventFilter(predicate: text, includeSystem: true), field: "")
     return matcher != nil
@@ -87,13 +109,60 @@ struct ListenerOptions: Sendable, Hashable {
 
   func write(to record: inout RecordWriter) {
     record.text(predicate)
-    record.flag(coalesces)
+    record.byte((coalesces ? 1 : 0) | (includesParts ? 0 : 2))
     record.number(UInt64(reenter))
   }
 
   init(from record: inout RecordReader) {
     if !setPredicate(record.text()) { record.fail() }
-    coalesces = record.flag()
+    let flags = record.byte()
+    (coalesces, includesParts) = (flags & 1 != 0, flags & 2 == 0)
     reenter = UInt32(clamping: record.number())
   }
+}
+
+extension EventRecord {
+  /// Whether this is a system event about a host, an item or a command step of a run.
+  fileprivate var isAboutPart: Bool {
+    isSystem && name.utf8.starts(with: "execution.".utf8)
+      && (try? JSON(parsing: payload))?["part"] != nil
+  }
+}
+
+extension Job {
+  /// Whether the event of one host of a run can start the job, if `includeParts` allows that.
+  public var selectsEventsOfParts: Bool {
+    let states = ExecutionState.allCases.filter(\.isTerminal)
+    return states.contains { EventPattern.matches(event, $0.eventName) }
+      && Listener(self)?.options.matcher?.excludesParts != true
+  }
+}
+
+extension StateMachine {
+  /// The listeners that jobs in service define themselves. Each replaces the one that a manifest has for
+  /// the same job, which is needed if the job is older than machine version 12 or has lost its `event`.
+  var listenersOfJobs: [Listener] { jobs.order.compactMap(ownListener) }
+
+  func listener(ofJob id: RecordID) -> Listener? {
+    jobs.slot(of: id).flatMap(ownListener)
+      ?? modules.modules.lazy.filter(\.isEnabled).flatMap(\.listeners).first { $0.job == id }
+  }
+
+  private func ownListener(of slot: Int32) -> Listener? {
+    guard var listener = jobs[version: jobs[job: slot].current].definition.policy.listener?.value,
+      jobs[job: slot].deletion == .none
+    else { return nil }
+    listener.job = jobs[job: slot].id
+    return listener
+  }
+
+  /// Makes a change to a listener's job take effect when the command ends. A listener that began
+  /// earlier could start more executions than the command has reserved record ids for.
+  mutating func noteListener(of slot: Int32) {
+    if jobs[version: jobs[job: slot].current].definition.policy.listener != nil {
+      events.isStale = true
+    }
+  }
+
+  mutating func rebuildListeners() { events.rebuild(from: modules.modules, and: listenersOfJobs) }
 }

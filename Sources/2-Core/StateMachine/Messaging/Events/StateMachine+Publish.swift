@@ -172,6 +172,9 @@ extension StateMachine {
     if let parent = execution.options.flow?.parent, parent != .none {
       text.member("parent", parent)
     }
+    if execution.options.isOwnPart, version.follows(.oneDefinitionLanguage) {
+      text.raw("part", Bytes("true".utf8))
+    }
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
     let new = NewEvent(name: name ?? state.eventName, key: job, payload: text.close())
     let origin = EventOrigin(

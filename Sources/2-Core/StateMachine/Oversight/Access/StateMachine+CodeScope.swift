@@ -63,6 +63,8 @@ extension StateMachine {
     guard change.needsModuleRights || isSetByModule && change.affectsUseOfModule else {
       return approval
     }
+    let listens = confinesRoles && (change.affectsEvent || change.affectsFilter)
     return approval + [.changing(module: old.module), .changing(module: new.module)]
+      + (listens ? eventItems(listeningTo: [new.event], in: new.module) : [])
   }
 }

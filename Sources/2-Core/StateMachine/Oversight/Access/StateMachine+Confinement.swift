@@ -54,10 +54,18 @@ extension StateMachine {
     return items
   }
 
+  /// Returns the rights that new listeners need. A module's listeners need none for its own events.
+  func eventItems(listeningTo patterns: [String], in module: String) -> [CommandScope.Item] {
+    patterns.map { item(reading: $0, selectsRuntime: true) }
+      .filter { $0.target == .cluster || !$0.name.isEvent(ofModule: module) }
+  }
+
   private func eventItems(of manifest: Manifest) -> [Item] {
     let old = storedModule(manifest.name)
-    let heard = manifest.subscriptions.filter { new in
-      !old.subscriptions.contains {
+    let known = old.subscriptions + old.handlers.compactMap(\.subscription)
+    let heard = (manifest.subscriptions + manifest.handlers.compactMap(\.subscription)).filter {
+      new in
+      !known.contains {
         $0.pattern == new.pattern
           && ($0.options.predicate.isEmpty
             || $0.options.predicate.utf8.elementsEqual(new.options.predicate.utf8))
@@ -66,8 +74,7 @@ extension StateMachine {
     let emitted = (manifest.emitters.map(\.key) + manifest.routes.map(\.event)).filter {
       !old.publishes($0)
     }
-    return heard.map { item(reading: $0.pattern, selectsRuntime: true) }
-      .filter { $0.target == .cluster || !$0.name.isEvent(ofModule: manifest.name) }
+    return eventItems(listeningTo: heard.map(\.pattern), in: manifest.name)
       + emitted.filter { !$0.isEvent(ofModule: manifest.name) }.map {
         Item(
           kind: .event, name: $0, target: AccessTarget(name: $0), isLookedUp: false,
@@ -101,6 +108,16 @@ extension StateMachine {
 extension ModuleState {
   fileprivate func publishes(_ event: String) -> Bool {
     emitters.contains { $0.key == event } || routes.contains { $0.event == event }
+  }
+}
+
+extension ModuleState.Handler {
+  /// The job as a listener, if it has an `event`.
+  fileprivate var subscription: ModuleState.Subscription? {
+    guard let listener = definition.policy.listener?.value else { return nil }
+    var subscription = ModuleState.Subscription(pattern: listener.pattern, definition: definition)
+    subscription.options = listener.options
+    return subscription
   }
 }
 

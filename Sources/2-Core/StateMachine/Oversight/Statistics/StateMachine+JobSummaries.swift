@@ -160,7 +160,9 @@ extension StateMachine {
       )
       return brief
     }
-    if let module = modules.index(ofName: job.module) {
+    if let own = jobs[version: state.current].definition.policy.listener {
+      summary.events = [own.value.pattern]
+    } else if let module = modules.index(ofName: job.module) {
       summary.events = modules.modules[module].listeners.filter { $0.job == state.id }.map(
         \.pattern)
     }

@@ -17,10 +17,6 @@ extension StateMachine {
     }
   }
 
-  func listener(ofJob id: RecordID) -> Listener? {
-    modules.modules.lazy.filter(\.isEnabled).flatMap(\.listeners).first { $0.job == id }
-  }
-
   /// - Returns: false if some events of the step remain for a later step.
   mutating func handleEvents(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput

@@ -45,6 +45,18 @@ struct EventGraph {
       Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
     let consumers: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: EventGraph.maxRecords))
+    // A leader of an earlier release rejects this filter, and has no such jobs.
+    let own: ListJobsResponse? = try? await context.readIfServed(
+      Methods.JobService.listJobs,
+      ListJobsRequest(pageSize: EventGraph.maxRecords, filter: "event:*"))
+    let listed = Set(modules.modules.flatMap(\.listeners).map(\.job))
+    let listeners = (own?.jobs ?? []).filter { !listed.contains($0.name) }.map {
+      Edge(from: Node(selecting: $0.event), to: Node(.job, $0.name), condition: $0.filter)
+    }
+    if own?.nextPageToken.isEmpty == false {
+      omissions.insert(
+        "The graph includes only the newest \((own?.jobs.count ?? 0).of("listener")).")
+    }
     if !modules.nextPageToken.isEmpty || consumers?.nextPageToken.isEmpty == false {
       omissions.insert(
         """
@@ -52,7 +64,7 @@ struct EventGraph {
         \((consumers?.consumers.count ?? 0).of("consumer")).
         """)
     }
-    let consumed = (consumers?.consumers ?? []).flatMap(EventGraph.edges)
+    let consumed = (consumers?.consumers ?? []).flatMap(EventGraph.edges) + listeners
     let active = modules.modules.filter { event == nil || $0.disabled == nil }
     let declared = active.flatMap(EventGraph.edges) + consumed
     if let event {

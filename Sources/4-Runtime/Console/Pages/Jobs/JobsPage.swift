@@ -5,7 +5,7 @@ import Units
 enum JobsPage {
   private static let filterFields = [
     "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
-    "last_state", "create_time", "labels", "host",
+    "last_state", "create_time", "labels", "host", "event",
   ]
   private static let views = [
     ("", "All"), ("failing", "Failing"), ("overdue", "Overdue"), ("stuck", "Stuck"),

@@ -1,18 +1,23 @@
-internal import Units
-
 /// The position of a value in a JSON text, which helps users to find an error in their file.
-struct JSONPosition: Hashable {
+public struct JSONPosition: Hashable, Sendable {
   /// Lines and columns start at 1. Columns count bytes.
-  var line = 1
-  var column = 1
+  public var line = 1
+  public var column = 1
 
   /// Finds the value at `pointer` or, if it is missing, the innermost value that would contain it.
   ///
   /// - Precondition: the text is valid JSON. Otherwise the result is the start of the text.
-  init(of pointer: String, in text: Bytes) {
+  public init(of pointer: String, in text: Bytes) {
+    self.init(JSONCursor.steps(ofPointer: pointer), in: text)
+  }
+
+  /// - Parameter path: Object keys, and array indexes as strings.
+  public init(path: [String], in text: Bytes) { self.init(path.map { Bytes($0.utf8) }, in: text) }
+
+  private init(_ steps: [Bytes], in text: Bytes) {
     var cursor = JSONCursor(text)
     var offset = cursor.skipValue().lowerBound
-    for step in JSONCursor.steps(ofPointer: pointer) {
+    for step in steps {
       cursor = JSONCursor(text, at: offset)
       guard cursor.enter(step), let start = cursor.skipValue().first else { break }
       offset = start
