@@ -5,11 +5,41 @@ public enum Edition: UInt32, Sendable, CaseIterable {
   /// The meaning of a job that names no edition.
   case none = 0
   case of2027 = 2027
+
+  public static let newest = of2027
+  /// The first machine version that has editions.
+  public static let machineVersion: UInt32 = 12
+  /// What to tell a user who has named an unknown edition.
+  public static let advice = "use 2027, or none for a job without an edition"
+  /// The paths of a job's Boolean fields that the edition decides unless they are set.
+  public static let switches = [
+    "stop_on_error", "may_move", "inherit_values", "strict_outputs", "repeat_on_change",
+    "include_parts",
+  ]
+
+  public init?(text: String) {
+    guard let number = text == "none" ? 0 : UInt32(text) else { return nil }
+    self.init(rawValue: number)
+  }
+
+  public var text: String { self == .none ? "none" : String(rawValue) }
+  /// The value of `Job.edition` in a stored job.
+  public var stored: UInt32? { self == .none ? nil : rawValue }
 }
 
 extension Job {
   /// The job's edition. Unknown editions are rejected when a job is saved.
   public var knownEdition: Edition { Edition(rawValue: edition ?? 0) ?? .none }
+
+  /// The edition to send with a change to this stored job, so that the cluster removes the fields that
+  /// the change omits. It is nil if the job has no field that came with editions, because the cluster
+  /// may then be too old to accept one.
+  public var statedEdition: UInt32? {
+    let request = CreateJobRequest(job: self).encoded()
+    let newer = Methods.JobService.createJob.requestRules
+      .unsupportedFields(in: request, at: Edition.machineVersion - 1, countsUnknown: false)
+    return newer.contains { $0.cause == .newer(Edition.machineVersion) } ? edition ?? 0 : nil
+  }
 
   /// The job with its edition's default for every key that it leaves unset.
   public var withEditionDefaults: Job {
@@ -32,15 +62,15 @@ extension Job {
   /// Returns the job in another edition, with the keys that keep its behaviour there. It omits a key only
   /// if the key cannot matter, whatever the jobs are that the steps run.
   ///
-  /// - Parameter jobs: finds the jobs that the steps run. Only removing an edition needs them, because they
-  ///   decide the unset keys of steps in edition 2027.
+  /// - Parameter jobs: finds the jobs that the steps run. Only removing an edition needs them, because
+  ///   they decide the unset keys of steps in edition 2027.
   public func upgraded(to edition: Edition, jobs: (String) -> Job? = { _ in nil }) -> Job {
     guard edition != knownEdition else { return self }
     let full = withEditionDefaults
     var job = steps.isEmpty ? self : full
-    job.edition = edition == .none ? nil : edition.rawValue
+    job.edition = edition.stored
     job.includeParts = full.includeParts
-    let hasScript = ([command] + steps.map(\.command)).contains { $0.utf8.contains(0x0A) }
+    let hasScript = hasShellLines || steps.contains { running(step: $0.name).hasShellLines }
     job.stopOnError = hasScript ? full.stopOnError : stopOnError
     if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }
     guard edition == .none else { return job }
@@ -67,10 +97,13 @@ extension Job {
 }
 
 extension FlowStep {
+  /// Whether this is a cleanup step that does not say what it undoes.
+  public var lacksUndoes: Bool { isCleanup && undoes.isEmpty && !undoesNothing && !undoesAll }
+
   /// Returns the step with the keys that give it the meaning that it has without an edition.
   fileprivate func withEarlierDefaults(inWorkspace: Bool) -> FlowStep {
     var step = self
-    if isCleanup, undoes.isEmpty, !undoesNothing { step.undoesAll = true }
+    if lacksUndoes { step.undoesAll = true }
     if runsJob {
       step.spread = spread ?? true
       if inWorkspace { step.shareWorkspace = shareWorkspace ?? true }

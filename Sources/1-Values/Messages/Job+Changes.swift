@@ -173,7 +173,7 @@ extension Job {
   /// Returns what a rollback to `old` changes. It keeps the job's state, its owner and its module's
   /// files.
   public func changes(restoring old: Job) -> [FieldChange] {
-    var restored = old
+    var restored = old.upgraded(to: knownEdition)
     (restored.enabled, restored.owner, restored.bundle) = (enabled, owner, bundle)
     return restored.changes(since: self)
   }

@@ -121,8 +121,18 @@ struct JobWrites {
 
   // MARK: Handlers
 
-  /// Sends the response, with a warning for each job whose handler cannot be run.
-  func finish(_ call: NodeCall, _ answer: NodeAnswer, _ kind: CommandKind) {
+  /// Sends the response, with the warnings that depend on other jobs, on secrets and on bundles.
+  func finish(
+    _ call: NodeCall, _ answer: NodeAnswer, _ kind: CommandKind, checksHandlers: Bool = true
+  ) {
+    func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
+      context.definitionWarnings(about: jobs.map { $0 ?? Job() }, for: call) { lists in
+        var (jobs, found) = (jobs, ItemWarnings())
+        for (index, list) in lists.enumerated() { found.add(list, about: index) }
+        found.forEach(below: jobs.count) { jobs[$0]?.codedWarnings.append($1) }
+        if checksHandlers { self.check(jobs, call, then: done) } else { done(jobs) }
+      }
+    }
     guard case .success(let bytes) = answer.result else { return call.finish(answer) }
     if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
       // These warnings would show a viewer which secrets exist, and which files a bundle has.

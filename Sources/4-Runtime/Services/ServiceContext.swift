@@ -199,12 +199,13 @@ struct ServiceContext {
   }
 
   private func submit(_ command: Command, _ call: NodeCall, from converted: ConvertedRequest?) {
-    guard let converted, converted.checksHandlers else {
+    guard let converted, converted.checksHandlers || converted.kind == .updateJob else {
       return submit(command, call, converted?.payloads, warnings: converted?.warnings)
     }
     submit(command, after: stateCheck(of: command), for: call) { answer in
       JobWrites(context: self).finish(
-        call, answer.with(converted.warnings), converted.kind)
+        call, answer.with(converted.warnings), converted.kind,
+        checksHandlers: converted.checksHandlers)
     }
   }
 

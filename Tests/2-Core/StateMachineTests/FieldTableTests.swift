@@ -55,6 +55,8 @@ import Units
       true, true, .host, ["w"]
     )
     (full.reuse, full.workspace) = (true, true)
+    (full.edition, full.stopOnError, full.mayMove, full.inheritValues) = (2027, true, true, true)
+    (full.strictOutputs, full.repeatOnChange, full.cleanupScope) = (true, true, .run)
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)

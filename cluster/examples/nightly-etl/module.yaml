@@ -1,5 +1,6 @@
 name: nightly-etl
 version: 1.0.0
+edition: 2027
 description: Sums up each day's orders by region
 capabilities:
   jobs:
@@ -24,7 +25,6 @@ capabilities:
             retries: 3
             retryDelay: 5m
             command: |
-              set -e
               day=${date:-$(date -u -d "${CARILLON_DUE%%T*} yesterday" +%F)}
               mkdir -p raw sums
               if [ -d "$DATA/inbox/$day" ]; then cp "$DATA/inbox/$day"/*.csv raw; fi

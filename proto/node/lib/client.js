@@ -155,11 +155,12 @@ class Client {
   /** @type {types.Client["applyJob"]} */
   async applyJob(name, { replace, ...options } = {}) {
     const { fields, call } = split(options);
-    let found = replace ? undefined : await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
+    let found = await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
     let version = found?.version;
     // ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
     for (let isRepair = false; ; isRepair = true) {
-      const [item] = (await this.call("ApplyJobs", { jobs: [merged(jobOf(name, fields), found)] }, call)).items;
+      const jobs = [merged(jobOf(name, fields), found, replace)];
+      const [item] = (await this.call("ApplyJobs", { jobs }, call)).items;
       const job = /** @type {api.Job} */ (item.after);
       job.warnings.forEach(this.#caller.warn);
       takeRecord(job);

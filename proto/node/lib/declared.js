@@ -62,8 +62,22 @@ function addedByOperators(job) {
   return options;
 }
 
+/** Whether a message sets `first` or a later field. @param {string} type @param {any} message @param {string} first */
+const setsFieldsFrom = (type, message, first) =>
+  setFields(type, message).some(({ number }) => number >= Number(fieldsOf(type).byName.get(first)?.number));
+
 /** @param {api.JobInput} wanted @param {api.Job | undefined} found @returns {api.JobInput} */
-function merged(wanted, found) {
+function merged(wanted, found, replace = false) {
+  // Unless a request names an edition, the cluster keeps the fields that came with editions.
+  const hasNewerFields =
+    (found && setsFieldsFrom("Job", found, "edition")) ||
+    found?.steps.some((step) => setsFieldsFrom("FlowStep", step, "spread"));
+  const job = mergedOptions(wanted, replace ? undefined : found);
+  return hasNewerFields ? { ...job, edition: job.edition ?? 0 } : job;
+}
+
+/** @param {api.JobInput} wanted @param {api.Job | undefined} found @returns {api.JobInput} */
+function mergedOptions(wanted, found) {
   const declared = optionsOf(decode("Job", encode("Job", wanted), true));
   /** @type {Record<string, any>} */
   const job = { labels: {} };
@@ -75,7 +89,7 @@ function merged(wanted, found) {
   record.match(/.{1,256}/g)?.forEach((part, index) => (job.labels[labelName(index)] = part));
   if (Object.keys(job.labels).length <= MAX_LABELS) return job;
   // Without a record, only replacing the whole job resets the options that have left the code.
-  return found ? merged(wanted, undefined) : wanted;
+  return found ? mergedOptions(wanted, undefined) : wanted;
 }
 
 module.exports = { merged, takeRecord };

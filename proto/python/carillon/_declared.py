@@ -26,27 +26,33 @@ _GROUPS = {"retry", "timeouts", "concurrency", "resources", "logs", "retention",
 _NOT_KEPT = ("enabled", "handler", "command", "steps")
 
 
-def merged(wanted: Definition, found: Definition | None) -> Definition:
+def merged(wanted: Definition, found: Definition | None, *, replace: bool = False) -> Definition:
     """Returns `wanted` with its record, and with the options of `found` that code has not set."""
-    result = type(wanted)() if found is None else without_record(found)
+    result = type(wanted)() if found is None or replace else without_record(found)
     if isinstance(result, api.Job):
         _clear_defaults(result)
     paths: list[str] = sorted(set(_paths(wanted)) - {"name", "job", *_NOT_KEPT})
     for path in (*_NOT_KEPT, *paths, *([] if found is None else _recorded(found))):
         _clear(result, path)
     result.MergeFrom(wanted)
+    if isinstance(result, api.Job) and isinstance(found, api.Job) and _has_newer_fields(found):
+        result.edition = (
+            result.edition
+        )  # Even 0 is then sent. Otherwise the cluster keeps those fields.
     record = ",".join(paths) or "name"  # An empty record must differ from a missing one.
     for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
         result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
     if len(result.labels) <= _MAX_LABELS:
         return result
-    if found is None:
-        return deepcopy(wanted)
+    if found is None or replace:
+        result.labels.clear()
+        result.labels.update(wanted.labels)
+        return result
     logger.warning(
         "%r has too many labels to record which options the code sets, so all its options are replaced",
         wanted.name,
     )
-    return merged(wanted, None)
+    return merged(wanted, found, replace=True)
 
 
 def merged_schedules(
@@ -81,6 +87,16 @@ def without_record(definition: Definition) -> Definition:
     for key in itertools.takewhile(result.labels.__contains__, _keys()):
         del result.labels[key]
     return result
+
+
+def _has_newer_fields(job: api.Job) -> bool:
+    """Whether the job has a field that came with editions, which an older cluster would reject."""
+    return _sets_from(job, "edition") or any(_sets_from(step, "spread") for step in job.steps)
+
+
+def _sets_from(message: Any, first: str) -> bool:
+    number = message.DESCRIPTOR.fields_by_name[first].number
+    return any(field.number >= number for field, _ in message.ListFields())
 
 
 def _keys() -> Iterator[str]:

@@ -39,11 +39,11 @@ def apply_job(
     operator has added stay, unless `replace` is true. A disabled job stays disabled.
     """
     wanted = definition(name, options)
-    found = None if replace else (yield from _find(self, wanted.name, call_timeout))
+    found = yield from _find(self, wanted.name, call_timeout)
     version = found.version if found else 0
     # ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
     for _ in range(2):
-        request = api.ApplyJobsRequest(jobs=[merged(wanted, found)])
+        request = api.ApplyJobsRequest(jobs=[merged(wanted, found, replace=replace)])
         [item] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)).items
         for warning in item.after.warnings:
             self._nodes.warn(warning)
@@ -52,7 +52,7 @@ def apply_job(
         found, version = item.before, item.after.version
     else:
         _warn_of_lost_edit(self, item)
-    if found and not has_record(found):
+    if found and not replace and not has_record(found):
         yield from _warn_of_kept_options(self, wanted, call_timeout)
     return without_record(item.after)
 

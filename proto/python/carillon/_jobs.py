@@ -27,11 +27,15 @@ class Declaration:
 class Jobs:
     """A program's jobs. `Client.apply_jobs` stores them in the cluster, and `Worker.include` runs them."""
 
-    def __init__(self, owner: str) -> None:
-        """`owner` names the set. An apply deletes this owner's other jobs, so the name must be unique."""
+    def __init__(self, owner: str, *, edition: int | None = None) -> None:
+        """`owner` names the set. An apply deletes this owner's other jobs, so the name must be unique.
+
+        `edition` applies to each job that does not name its own.
+        """
         if not isinstance(owner, str) or not owner:
             raise TypeError('missing owner: use Jobs("NAME") with the name of your application')
         self.owner = owner
+        self._defaults = {} if edition is None else {"edition": edition}
         self._declarations: dict[str, Declaration] = {}
 
     def job(
@@ -47,7 +51,7 @@ class Jobs:
         """
         if not isinstance(name, str) or not name:
             raise TypeError('missing job name: use @jobs.job("NAME")')
-        job = definition(name, options)
+        job = definition(name, {**self._defaults, **options})
         if not job.handler:
             raise TypeError(f"job {name!r} runs its function, so it cannot have a command or steps")
         built = _take_schedules(job, schedules or {})

@@ -15,8 +15,16 @@ extension FormRow {
     flag(info.path, value, info.flag, info.label, hint: info.plainSummary)
   }
 
-  /// A bool has presence in the API only if it is true by default, so an absent value is shown as true.
+  /// An absent value is shown as true, which is the default unless the edition decides it.
   static func optionalCheckbox(for info: FieldInfo, _ value: any Path<Bool?>) -> FormRow {
+    if Edition.switches.contains(info.path) {
+      let kind = Field.Kind.choice([("", "Default"), ("true", "Yes"), ("false", "No")])
+      let field: @Sendable (Record) -> Field = {
+        Field(info.path, info.label, kind, $0[keyPath: value]?.description ?? "", hint: info.help)
+      }
+      return FormRow(info.path, info.flag, field) { $1[keyPath: value] = Bool($0[info.path]) }
+        .repeated(clearedBy: "unset-" + info.flag)
+    }
     let field: @Sendable (Record) -> Field = {
       let isOn = $0[keyPath: value] ?? true
       return Field(info.path, info.label, .checkbox, isOn ? "true" : "", hint: info.plainSummary)

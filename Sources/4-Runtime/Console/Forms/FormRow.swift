@@ -10,7 +10,7 @@ struct FormRow<Record: WireMessage>: Sendable {
   private let flag: String
   private(set) var field: @Sendable (Record) -> Field
   let read: @Sendable (FormValues, inout Record) throws(Failure) -> Void
-  /// The flag that clears the field. It is set only if the row's flag is repeated for each line.
+  /// The flag that clears the field. It is set only for a list, or for a switch with three states.
   private var clearFlag: String?
   /// Extracts the values of a repeated flag from the text, if they are not simply its lines.
   private var items: (@Sendable (String) -> [String])?
@@ -76,6 +76,9 @@ struct FormRow<Record: WireMessage>: Sendable {
     }
     if let clearFlag {
       guard !text.isEmpty else { return command.flag(named: clearFlag) }
+      if case .choice = field(Record()).kind {
+        return command.flag(named: values.flag(path) ? flag : "no-\(flag)")
+      }
       return (items?(text) ?? values.lines(path)).reduce(command) { $0.option(named: flag, $1) }
     }
     switch (path, field(Record()).kind) {

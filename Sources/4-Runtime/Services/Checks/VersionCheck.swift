@@ -55,6 +55,7 @@ enum VersionCheck {
       }
       guard case .newer(let since) = field.cause else { continue }
       sentences.append("\(name(field)) \(newer(since, version))")
+      if field.path.hasSuffix("edition") { sentences.append("this cluster has no editions yet") }
     }
     // If an upgrade alone would make the request valid, the caller has not made a mistake.
     let needed = fields.compactMap { field -> UInt32? in

@@ -16,12 +16,14 @@ struct ModuleDeploys {
     let request: ApplyModuleRequest
     let manifest: ParsedManifest
     let json: JSON
-    let warnings: [Warning]
+    let jobs: [Job]
+    var warnings: [Warning]
 
     init(_ body: Bytes, at version: UInt32) {
       request = (try? ApplyModuleRequest(decoding: body)) ?? ApplyModuleRequest()
       manifest = ParsedManifest(request.manifest, at: version)
       json = (try? JSON(parsing: request.manifest)) ?? .null
+      jobs = manifest.jobs
       warnings = ModuleDeploys.ignoredKeyWarnings(in: json)
     }
   }
@@ -29,7 +31,16 @@ struct ModuleDeploys {
   func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
     let version = context.node.machineVersion
     context.checkOffLoop(bytes: command.body.count, refused: { completion(.failure($0)) }) {
-      submit(command, $0, call, completion)
+      prepared in
+      context.definitionWarnings(about: prepared.jobs, for: call) { found in
+        var prepared = prepared
+        for (job, warnings) in zip(prepared.jobs, found) {
+          prepared.warnings += warnings.map {
+            $0.prefixed(with: job.name.isEmpty ? job.handler : job.name)
+          }
+        }
+        submit(command, prepared, call, completion)
+      }
     } work: {
       Prepared(command.body, at: version)
     }
@@ -115,10 +126,7 @@ struct ModuleDeploys {
           // The manifest is not validated yet, and ordering its steps takes more than linear time.
           job.steps = steps.prefix(StateMachine.maxSteps).map(step)
         }
-        let policies: [String: Execution.ChildPolicy] = ["continue": .continue, "ignore": .ignore]
-        job.childPolicy = policies[item["childPolicy"]?.text?.lowercased() ?? ""] ?? .unspecified
         job.target = item["target"].flatMap(target)
-        if item["placement"] != nil { job.placement = Placement() }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
         warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
           .map { $0.prefixed(with: name) }
@@ -136,7 +144,6 @@ struct ModuleDeploys {
     if case .array(let needs)? = json["needs"] { step.needs = needs.compactMap(\.text) }
     let kinds: [String: FlowStep.When] = ["failure": .failure, "always": .always]
     step.when = kinds[json["when"]?.text?.lowercased() ?? ""] ?? .unspecified
-    step.allowFailure = json["allowFailure"] == .bool(true)
     step.forEach = json["forEach"]?.text ?? ""
     (step.launcher, step.launcherOptions) = launcher(of: json)
     return step

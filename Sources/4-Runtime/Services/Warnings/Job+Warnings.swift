@@ -40,17 +40,6 @@ extension Job {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
     }
-    let onFailure = Set(steps.filter { $0.when == .failure }.map(\.name))
-    let canGoOn =
-      steps.contains(where: \.allowFailure) || [.continue, .ignore].contains(childPolicy)
-    for step in steps where !step.isCleanup && !(canGoOn && onFailure.isSuperset(of: step.needs)) {
-      guard let need = step.needs.first(where: onFailure.contains) else { continue }
-      let text = """
-        step '\(step.name)' is skipped unless a tolerated failure starts '\(need)': for a fallback, \
-        give '\(need)' a condition instead of when=failure; for a rollback, give both when=failure
-        """
-      warnings.append(Warning(.fieldWithoutEffect, about: "steps", message: text))
-    }
     let commands =
       [("the command", command)] + steps.map { ("the command of step '\($0.name)'", $0.command) }
     for (subject, command) in commands where command.contains("\r\n") && launcher != "http" {
@@ -111,8 +100,7 @@ extension Job {
   private var stepWarnings: [Warning] {
     guard onlyRunsJobs else { return [] }
     let fields: [(path: String, isSet: Bool)] = [
-      ("config", !config.isEmpty), ("placement", placement != nil && target?.isSpread != true),
-      ("resources", resources != nil),
+      ("config", !config.isEmpty), ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
       ("rate", rate != nil), ("retry.retries", retry?.retries ?? 0 > 0),
       ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
@@ -121,7 +109,7 @@ extension Job {
     return fields.filter(\.isSet).map { Job.warning(besideSteps: $0.path) }
   }
 
-  /// The fields other than `placement` that `stepWarnings` checks, under their names in a manifest.
+  /// The fields that `stepWarnings` checks, under their names in a manifest.
   static let idleKeysBesideSteps = [
     "config", "resources", "secrets", "environment", "user", "rate",
     "retries", "timeout", "progressTimeout",

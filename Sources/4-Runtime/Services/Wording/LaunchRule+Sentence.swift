@@ -1,3 +1,4 @@
+internal import Messages
 internal import StateMachine
 
 extension LaunchRule {
@@ -63,6 +64,12 @@ extension LaunchRule {
       """
       a reused process cannot receive secret \(text) on a file descriptor: pass it as a file or in a \
       variable, or use --no-reuse
+      """
+    case .unknownEdition: "unknown edition \(text): \(Edition.advice)"
+    case .cleanupWithoutUndoes:
+      """
+      cleanup step \(text) must say what it undoes, because a requeue repeats that work: set undoes \
+      to a list of steps, to none (if it only reports), or to all (every step that it depends on)
       """
     case .successCodeIsFinal:
       """

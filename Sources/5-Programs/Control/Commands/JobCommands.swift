@@ -8,7 +8,7 @@ struct JobCommand: AsyncParsableCommand {
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobRun.self, JobLogs.self,
       JobEnable.self, JobDisable.self, JobOutcomes.self, JobExport.self, JobApply.self,
-      JobHistoryList.self, JobRollBack.self, JobRenameCommand.self, JobDelete.self,
+      JobHistoryList.self, JobRollBack.self, JobRenameCommand.self, JobUpgrade.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
@@ -329,6 +329,7 @@ struct JobCreate: ClusterCommand {
       _ = try PlacementFlags.selector([job.placement?.required ?? ""], "on")
     }
     job.payloadSchema = try ParameterFlags.schema(job.payloadSchema, setting: param)
+    if settings.given["edition"] == nil { job.edition = try Edition.fromEnvironment().stored }
     return job
   }
 

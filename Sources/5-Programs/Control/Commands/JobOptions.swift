@@ -64,6 +64,13 @@ enum JobOptions: FlagTable {
     case "target":
       row.completion = .list(["all", "one"])
       row.read = { try FlowFlags.target($0[0]) }
+    case "edition":
+      row.completion = .list(Edition.allCases.reversed().map(\.text))
+      row.help = info.plainSummary + " Default for a new job: $CARILLON_EDITION, or none."
+      row.read = {
+        FieldValues(of: Job(edition: try Edition(parsing: $0[0], of: "--edition").stored))
+      }
+    case let path where Edition.switches.contains(path): row.clearFlag = "unset-" + row.flag
     case "rate": row.read = { try LimitFlags.rate($0[0]) }
     case "pools":
       row.completion = Pool.completion
@@ -307,6 +314,7 @@ struct JobUpdate: ClusterCommand {
     let touched = Set(mask.map(\.topLevelField) + ["name"])
     let kept = StatedJob.values(of: stored).filter { touched.contains($0.key.topLevelField) }
     var job = try await settings.given.job(kept)
+    if !mask.contains("edition") { job.edition = stored.statedEdition }
     job.environment.removeAll { unsetEnv.contains($0.key) }
     for variable in try setEnv.map({ try Label(flag: $0, of: "--set-env") }) {
       job.environment = job.environment.filter { $0.key != variable.key } + [variable]

@@ -262,7 +262,8 @@ extension FlagRow {
     guard isUpdate, let clearFlag else { return [(flag, argument)] }
     let clear = Flag<Bool>(
       wrappedValue: false, name: .customLong(clearFlag),
-      help: ArgumentHelp("Remove all values of --\(flag)."))
+      help: ArgumentHelp(
+        kind == .bool ? "Let the edition decide --\(flag)." : "Remove all values of --\(flag)."))
     return [(flag, argument), (clearFlag, clear)]
   }
 

@@ -248,7 +248,7 @@ struct FileObject {
         : problem("the field is deprecated", hint: "remove it")
     }
     let short = (JobKeys.paths[type.name] ?? [:]).keys.sorted()
-    let names = type.fields.map(\.jsonName) + others + short.filter { type[$0] == nil }
+    let names = type.fields.map(\.jsonName) + (others + short).filter { type[$0] == nil }
     let nested = type.leaves.map { JobKeys.camelCase($0.path) }.filter { $0.contains(".") }
     return problem(
       "unknown field", hint: JobKeys.hint(forUnknown: key, among: names, nested: nested))

@@ -9,9 +9,11 @@ struct WantedJob {
   /// The job's schedules, including the one that its `schedule` field defines.
   var schedules: [(schedule: Schedule, source: FileObject)] = []
 
-  init(_ source: FileObject) throws(Problem) {
+  /// - Parameter edition: The file's edition, which applies unless the job names its own.
+  init(_ source: FileObject, edition: Edition = .none) throws(Problem) {
     self.source = source
-    var values = try source.values(of: StatedJob.type, besides: ["schedules"])
+    var values = try source.values(of: StatedJob.type, besides: ["schedules", "edition"])
+    values["edition"] = try (source.edition() ?? edition).stored.map { .number(UInt64($0)) }
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }
     if values.text("handler").isEmpty, values.text("command").isEmpty, values["steps"] == nil {
       throw source.problem("a job needs a handler, a command or steps")
@@ -90,7 +92,7 @@ enum JobFile {
 
   /// Accepts `{"jobs": […]}`, a list of jobs, or a single job.
   static func jobs(in root: FileObject) throws -> [WantedJob] {
-    if root.json.elements != nil { return try root.elements().map(WantedJob.init) }
+    if root.json.elements != nil { return try root.elements().map { try WantedJob($0) } }
     if root["capabilities"] != nil {
       throw root.problem(
         "this is a module manifest, not a job file",
@@ -99,13 +101,17 @@ enum JobFile {
     guard let list = try root.members().first(where: { $0.key == "jobs" }) else {
       return [try WantedJob(root)]
     }
-    if let other = try root.members().first(where: { !["jobs", "$schema"].contains($0.key) }) {
+    if let other = try root.members().first(where: {
+      !["jobs", "edition", "$schema"].contains($0.key)
+    }) {
       throw other.problem(
         "unknown field",
         hint:
-          "the only top-level field is \"jobs\"; put YAML anchors under a key such as x-defaults")
+          "the top-level fields are jobs and edition; put YAML anchors under a key such as x-defaults"
+      )
     }
-    return try list.elements().map(WantedJob.init)
+    let edition = try root.edition() ?? .none
+    return try list.elements().map { try WantedJob($0, edition: edition) }
   }
 
   private static func files(at path: String) throws -> [String] {
@@ -116,5 +122,14 @@ enum JobFile {
       throw Problem("\(path) contains no .yaml, .yml or .json files", status: .missing)
     }
     return folder.files
+  }
+}
+
+extension FileObject {
+  fileprivate func edition() throws(Problem) -> Edition? {
+    guard let member = self["edition"] else { return nil }
+    let text = try member.scalar()
+    if let edition = Edition(text: text) { return edition }
+    throw member.problem("unknown edition '\(Table.cut(text, to: 40))'", hint: Edition.advice)
   }
 }

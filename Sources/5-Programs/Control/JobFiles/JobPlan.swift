@@ -133,6 +133,8 @@ struct JobPlan {
     }
     self.job = try StatedJob.job(values)
     self.job.enabled = wanted.job.enabled
+    // A file without an edition has none, whereas a request without one keeps the job's.
+    if job.edition == nil, stored?.statedEdition != nil { self.job.edition = 0 }
 
     func step(_ schedule: Schedule, _ source: FileObject) -> ScheduleStep {
       let change = DefinitionChange(

@@ -124,7 +124,13 @@ enum JobValidation {
   static func merge(
     _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> Job {
-    var base = base
+    var (base, new) = (base, new)
+    // A mask that names a newer field comes from a client that knows it, but the steps are one field.
+    if mask.isEmpty {
+      new = new.keepingNewerFields(of: base, at: version)
+    } else if !mask.contains("edition") {
+      new.steps = new.keepingNewerFields(of: base, at: version).steps
+    }
     let waits = ["retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent"]
     // A policy that sets any backoff field has no jitter by default. A masked update must preserve
     // the fields that it omits, so the previous defaults are made explicit first.
@@ -161,6 +167,7 @@ enum JobValidation {
     guard version.follows(.bootJobs) else { return job }
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
+    if job.edition == 0 { job.edition = nil }
     if job.placement == Placement() { job.placement = nil }
     if job.target == Target() { job.target = nil }
     if job.masking == MaskingPolicy() { job.masking = nil }

@@ -33,9 +33,8 @@ extension StateMachine {
       guard named.updateValue(index, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
-      let normalized = JobValidation.normalized(namingModule(job), at: version)
       let restores = restoredJob(named: job.name, by: request) != nil
-      plans.append(try plan(normalized, with: wanted[job.name], restores: restores, path))
+      plans.append(try plan(completed(job), with: wanted[job.name], restores: restores, path))
     }
     try checkFormerNames(in: request, for: command.principal)
     let pruned = prunedJobs(request)
@@ -219,9 +218,18 @@ extension StateMachine {
     if version.follows(.jobOwnersAreShown), owner != oldOwner { item.changedFields.append("owner") }
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
-    let effects =
+    var effects =
       Rendering.warnings(aboutMoving: slot, to: plan.message, in: self)
       + warnings(aboutKeysOf: slot, changingTo: plan.message)
+    if item.changedFields.contains("edition"), plan.message.edition == nil,
+      let edition = Rendering.jobSource(self, slot).edition
+    {
+      let text = """
+        this removes the job's edition, and restores the earlier defaults: to keep it, add \
+        'edition: \(edition)' to the definition
+        """
+      effects.append(Warning(.editionRemoved, about: String(edition), message: text))
+    }
     let restores = jobs[job: slot].deletion == .orphaning
     if restores {
       (item.change, item.changedFields) = (.created, plan.scheduleSet?.changedFields ?? [])

@@ -39,6 +39,10 @@ extension JobDefinition {
     {
       for field in FieldTable.listening { field.copy(new, &job) }
     }
+    // One side chose the edition, and the other wrote the steps without one.
+    for (index, step) in job.steps.enumerated() where job.edition != nil && step.lacksUndoes {
+      job.steps[index].undoesAll = true
+    }
     // One side turned `reuse` on, and the other chose a handler or a secret that rules it out.
     if (try? LaunchCheck.reuse(of: job, "")) == nil { job.reuse = false }
     if version.follows(.stepsOnHosts) {

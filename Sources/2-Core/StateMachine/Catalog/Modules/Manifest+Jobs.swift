@@ -20,6 +20,7 @@ extension Manifest {
   func job(_ item: ManifestObject) throws(Refusal) -> Job {
     let defaults = JobDefinition()
     var job = Job(module: name, queue: defaults.queue, priority: UInt32(defaults.priority))
+    job.edition = edition
     let isCommand = item.gives("command")
     if isCommand, item.gives("handler") {
       throw .exclusive(item.field("command"), other: "handler")
@@ -60,7 +61,7 @@ extension Manifest {
     try Manifest.completeFlow(of: &job, item, at: version)
     try Manifest.completeRequestRules(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
-      + FieldTable.requestRules
+      + FieldTable.requestRules + FieldTable.editions
     {
       guard let entry = field.manifest else { continue }
       try field.check(

@@ -7,6 +7,8 @@ struct Manifest {
   var name = ""
   var release = ""
   var description = ""
+  /// The edition of the jobs that name none.
+  var edition: UInt32?
   var handlers: [ModuleState.Handler] = []
   var subscriptions: [ModuleState.Subscription] = []
   var emitters: [Label] = []
@@ -42,6 +44,7 @@ struct Manifest {
     if let refusal = Names.refuse(name, "manifest/name") { throw refusal }
     release = try root.text("version") ?? ""
     description = try root.text("description") ?? ""
+    edition = try ManifestValue<UInt32>.edition.read(root, "edition")
     guard let capabilities = try root.object("capabilities") else { return }
     for item in try capabilities.object("jobs")?.objects("handlers") ?? [] {
       handlers.append(try handler(item))

@@ -81,6 +81,10 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
         "A version label for display. It does not have to be unique."),
       description,
       ManifestKey(
+        "edition", ManifestValue<UInt32>.edition.kind, "none",
+        "The [edition](editions.md) of the jobs and listeners that do not name their own.",
+        since: .v12),
+      ManifestKey(
         "capabilities", .object(.capabilities), "none",
         "The jobs, events and routes that the module provides."),
     ],

@@ -53,6 +53,11 @@ struct ManifestObject {
     return text
   }
 
+  /// Reads a string, or the text of a number.
+  func word(_ name: String) throws(Refusal) -> String? {
+    if case .number(let text)? = value(name) { text } else { try string(name) }
+  }
+
   func text(_ name: String) throws(Refusal) -> String? {
     guard case .text(let maximum) = part.value(of: name), let text = try string(name) else {
       return nil

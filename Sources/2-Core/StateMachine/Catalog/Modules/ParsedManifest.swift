@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 public import Units
 
 /// The result of parsing a manifest, which is most of the work of applying a module. It depends only on
@@ -12,6 +12,13 @@ public struct ParsedManifest: Sendable {
     self.bytes = bytes
     self.version = version
     result = Result { () throws(Refusal) in try Manifest(unnamed: bytes, at: version) }
+  }
+
+  /// The manifest's jobs and listeners, or none if it is invalid. A listener may lack its name.
+  public var jobs: [Job] {
+    guard let manifest = try? result.get() else { return [] }
+    return manifest.handlers.map(\.definition.message)
+      + manifest.subscriptions.map(\.definition.message)
   }
 }
 

@@ -95,7 +95,7 @@ extension StateMachine {
     -> CommandOutcome
   {
     let rollback = try JobRollback(command)
-    let request = rollback.update
+    let request = keepingEdition(inRollback: rollback.update)
     guard let job = request.job else { throw .required("job") }
     // The job may have been deleted and created again since the leader read its version.
     guard jobs.slot(named: job.name).map({ jobs[job: $0].id.text }) == job.id else {

@@ -62,12 +62,21 @@ extension StateMachine {
   func getJobVersion(_ request: GetJobVersionRequest, _ visibility: Visibility) throws(Refusal)
     -> QueryStep
   {
-    try readRevision(request.version, of: request.job, visibility) { revision, original, current in
+    let slot = jobs.slot(nameOrID: request.job)
+    let others = encodedJobs(
+      runBy: slot.flatMap { flowDefinition(of: $0)?.steps } ?? [], visibility)
+    return try readRevision(request.version, of: request.job, visibility) {
+      revision, original, current in
       var message = original
       message.job = revision.snapshot.effective
       message.schedules = (revision.snapshot.schedules ?? []).map { Rendering.definition(of: $0) }
       if let current, message.schedulesRecorded {
-        message.rollbackChanges = current.restoring(revision.snapshot).changes(since: current)
+        var restored = current.restoring(revision.snapshot)
+        restored.definition.resource = restored.definition.message
+          .upgraded(to: current.definition.message.knownEdition) {
+            others[$0].flatMap { try? Job(decoding: $0) }
+          }.encoded()
+        message.rollbackChanges = restored.changes(since: current)
       }
       return message.encoded()
     }

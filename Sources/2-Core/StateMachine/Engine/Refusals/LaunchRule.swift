@@ -32,4 +32,7 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case reuseWithSteps = 49
   /// A secret on a descriptor can be read only once in a process.
   case reuseWithDescriptor = 50
+  case unknownEdition = 64
+  /// The job's edition requires each cleanup step to say what it undoes.
+  case cleanupWithoutUndoes = 65
 }

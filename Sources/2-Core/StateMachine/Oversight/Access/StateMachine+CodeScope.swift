@@ -20,7 +20,8 @@ extension StateMachine {
   func codeItems(of request: ApplyJobsRequest) -> [CommandScope.Item] {
     request.jobs.prefix(StateMachine.maxJobs).flatMap { job in
       let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
-      return codeItems(from: slot.map { Rendering.jobSource(self, $0) }, to: job)
+      let new = version.follows(.editions) ? completed(job) : job
+      return codeItems(from: slot.map { Rendering.jobSource(self, $0) }, to: new)
     }
   }
 

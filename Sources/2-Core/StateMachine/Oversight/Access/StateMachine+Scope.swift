@@ -18,7 +18,8 @@ extension StateMachine {
       let job = try read(CreateJobRequest.self).job ?? Job()
       return CommandScope(defining(job)).adding(codeItems(from: nil, to: job))
     case .updateJob, .rollbackJob:
-      let request = try read(UpdateJobRequest.self)
+      var request = try read(UpdateJobRequest.self)
+      if command.kind == .rollbackJob { request = keepingEdition(inRollback: request) }
       return CommandScope(updating(request)).adding(
         codeItems(of: request) + scheduleItems(of: command))
     case .renameJob: return scope(renaming: try read(RenameJobRequest.self))

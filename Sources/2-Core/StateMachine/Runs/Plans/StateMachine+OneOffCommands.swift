@@ -63,6 +63,9 @@ extension StateMachine {
     try LaunchCheck.path(request.directory, "\(path)directory")
     try LaunchCheck.environment(request.environment, "\(path)environment")
     _ = try Bounds.check(span: request.timeout, "\(path)timeout", .hours(24 * 30))
+    guard let edition = Edition(rawValue: request.edition) else {
+      throw .badLaunch("\(path)edition", rule: .unknownEdition, text: String(request.edition))
+    }
     var enqueue = EnqueueRequest()
     (enqueue.queue, enqueue.priority, enqueue.labels) = (
       request.queue, request.priority, request.labels
@@ -71,7 +74,7 @@ extension StateMachine {
     let draft = try ExecutionDraft(enqueue, path)
     var job = Job(name: OneOffJob.name(for: id))
     (job.command, job.user, job.directory) = (request.command, request.user, request.directory)
-    (job.environment, job.queue) = (request.environment, request.queue)
+    (job.environment, job.queue, job.edition) = (request.environment, request.queue, edition.stored)
     job.timeouts = Timeouts(attempt: request.timeout, startWithin: Self.oneOffStartLimit)
     // Nobody has promised that the command is safe to repeat.
     job.retry = RetryPolicy(onLost: .fail)

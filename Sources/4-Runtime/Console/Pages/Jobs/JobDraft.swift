@@ -32,7 +32,7 @@ struct JobDraft: Sendable {
     )
     var kept = Job(
       name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
-    kept.target = base.target
+    (kept.target, kept.edition) = (base.target, base.statedEdition)
     if values.changed.contains("steps") { kept.steps = base.steps }
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
     self.schedules = schedules.filter { $0.name != "default" && form.flag("named_schedules") }

@@ -22,6 +22,7 @@ enum JobEditor {
   private static func create(asFlow: Bool, _ context: RequestContext) async throws -> Form {
     let own = context.ownModules
     var start = blank
+    start.edition = await context.newestEdition.stored
     start.module = own.contains(context.module) ? context.module : own.first ?? ""
     let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, context)
     var form = Form(asFlow ? "New flow" : "New job", fields, context, back: .jobs)
@@ -148,5 +149,14 @@ extension Job {
     guard let retry else { return false }
     return retry.backoff != .unspecified || retry.delay != nil || retry.maxDelay != nil
       || retry.jitterPercent != 0
+  }
+}
+
+extension RequestContext {
+  /// The edition of new jobs and one-off commands, which a cluster lacks until its upgrade is complete.
+  var newestEdition: Edition {
+    get async {
+      ((try? await status())?.machineVersion ?? 0) >= Edition.machineVersion ? .newest : .none
+    }
   }
 }

@@ -16,7 +16,7 @@ enum OneOffForm {
   static func make(_ context: RequestContext) async throws -> Form {
     try context.overCluster.requireForForm(.operator)
     let (start, earlier) = try await startingValues(context)
-    let rows = JobRow.target
+    let (rows, edition) = (JobRow.target, await context.newestEdition)
     let main = [
       Field(
         "command", "Command", .lines(3), start.command, hint: "A shell command line or a script."
@@ -56,7 +56,8 @@ enum OneOffForm {
         target: try rows.read(values, into: start).target, user: values.text("user"),
         directory: values.text("directory"), environment: try values.labels("environment"),
         timeout: try values.duration("timeout"), queue: values.text("queue"),
-        priority: priority == 5 ? 0 : priority, labels: try values.labels("labels"))
+        priority: priority == 5 ? 0 : priority, labels: try values.labels("labels"),
+        edition: edition.rawValue)
     }
     if main[0].hiddenText == nil, let shown = try? request(form.values) {
       form.command = command(shown, rows, form.values)
@@ -92,6 +93,7 @@ enum OneOffForm {
       .option("attempt-timeout", request.timeout?.exact ?? "").option("queue", request.queue)
       .option("priority", request.priority == 0 ? "" : String(request.priority))
       .options("label", request.labels.map { "\($0.key)=\($0.value)" })
+      .option("edition", request.edition == 0 ? "" : String(request.edition))
       .ending(with: request.command)
   }
 }

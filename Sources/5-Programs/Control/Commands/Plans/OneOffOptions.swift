@@ -18,6 +18,11 @@ struct OneOffOptions: ParsableArguments {
   @Option(
     help: ArgumentHelp("An environment variable. Can be repeated.", valueName: "key=value"))
   var env: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "The edition whose defaults apply. Default: $CARILLON_EDITION, or none.",
+      valueName: "2027|none"))
+  var edition: String?
   @Flag(help: "Print the execution's ID and exit, instead of waiting for the output.")
   var noWait = false
   @Argument(
@@ -38,7 +43,7 @@ struct OneOffOptions: ParsableArguments {
   func checkUnused() throws(Problem) {
     let flags = [
       ("user", !user.isEmpty), ("directory", !directory.isEmpty), ("env", !env.isEmpty),
-      ("no-wait", noWait),
+      ("edition", edition != nil), ("no-wait", noWait),
     ]
     guard let flag = flags.first(where: \.1)?.0 else { return }
     let setter = flag == "env" ? "set-env" : flag
@@ -78,12 +83,14 @@ struct OneOffOptions: ParsableArguments {
       throw Problem("--wait and --no-wait cannot be used together", status: .usage)
     }
     let fields: EnqueueRequest = try await given.message([:])
+    let edition =
+      try edition.map { try Edition(parsing: $0, of: "--edition") } ?? .fromEnvironment()
     return RunCommandRequest(
       command: Self.commandLine(words), placement: fields.placement, target: fields.target,
       user: user, directory: directory,
       environment: try env.map { try Label(flag: $0, of: "--env") },
       timeout: fields.timeouts?.attempt, queue: fields.queue, priority: fields.priority,
-      labels: fields.labels, validateOnly: shared.dryRun)
+      labels: fields.labels, validateOnly: shared.dryRun, edition: edition.rawValue)
   }
 
   func run(with shared: ExecutionRun, on cluster: Cluster) async throws {
@@ -91,7 +98,9 @@ struct OneOffOptions: ParsableArguments {
     let made: Execution
     do {
       made = try await cluster.write(Methods.ExecutionService.runCommand, request)
-    } catch var problem as Problem where problem.code.hasPrefix("UNIMPLEMENTED") {
+    } catch var problem as Problem
+      where problem.code.hasPrefix("UNIMPLEMENTED") && request.edition == 0
+    {
       problem.hint = "one-off commands require release 0.4.0 or later on every node"
       throw problem
     }
