@@ -24,6 +24,7 @@ import Units
 
   @Test(arguments: [
     #""events":{"listeners":[{"event":"theirs.**","handler":"l.sh"}]}"#,
+    #""jobs":{"handlers":[{"name":"h","event":"theirs.**","handler":"l.sh"}]}"#,
     #""events":{"emitters":[{"event":"theirs.done"}]}"#,
     #""routes":[{"name":"r","event":"theirs.done"}]"#,
     #""jobs":{"handlers":[{"name":"h","handler":"h.sh","queue":"theirs"}]}"#,
@@ -76,6 +77,27 @@ import Units
     var node = cluster(confines: confines)
     let isForeign = confines && ["theirs", "new"].contains(queue)
     #expect(node.apply(commands).map(isDenied) == commands.map { _ in isForeign })
+  }
+
+  @Test(arguments: ["ours.done", "theirs.done", "execution.failed"], [true, false])
+  func jobNeedsTheRightsOfAManifestToListen(event: String, confines: Bool) {
+    let job = Job(name: "more", module: "ours", handler: "run", event: event)
+    let update = UpdateJobRequest(job: Job(name: "ours", event: event), updateMask: ["event"])
+    let commands = [
+      Command(.createJob, CreateJobRequest(job: job), by: "bob"),
+      Command(.applyJobs, ApplyJobsRequest(jobs: [job]), by: "bob"),
+      Command(.updateJob, update, by: "bob"),
+    ]
+    var node = cluster(confines: confines)
+    let isForeign = confines && event != "ours.done"
+    #expect(node.apply(commands).map(isDenied) == commands.map { _ in isForeign })
+    // An operator of one job cannot apply its module, and so can neither add nor widen a listener.
+    node.grant("eve", .operator, Binding(names: ["ours"]))
+    node.edit("ours", "event", "filter") { ($0.event, $0.filter) = ("a", "key = a") }
+    let wide = UpdateJobRequest(job: Job(name: "ours"), updateMask: ["filter"])
+    for request in [update, wide] {
+      #expect(isDenied(node.send(.updateJob, request, principal: "eve")))
+    }
   }
 
   @Test func roleOverNamesCannotJoinAModule() {

@@ -59,6 +59,9 @@ import Units
     (full.strictOutputs, full.repeatOnChange, full.cleanupScope) = (true, true, .run)
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
+    (full.event, full.filter, full.coalesce, full.reenter, full.includeParts) = (
+      "e", "f", true, 1, true
+    )
     (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,

@@ -25,6 +25,12 @@ import Units
       #"a retries=0 {"k": " -- "} -- one\#ntwo"#,
       FlowStep(name: "a", payload: Bytes(#"{"k": " -- "}"#.utf8), command: "one\ntwo", retries: 0)
     ),
+    (
+      "a spread share-workspace=false retry-scope=flow undoes=all input.x=item",
+      FlowStep(
+        name: "a", spread: true, shareWorkspace: false, retryScope: .flow, undoesAll: true,
+        inputs: [Label("x", "item")])
+    ),
     ("a -1", FlowStep(name: "a", payload: Bytes("-1".utf8))),
   ])
   func textFormKeepsEveryField(text: String, step: FlowStep) {
@@ -35,11 +41,22 @@ import Units
     ("a echo hi", "unknown option 'echo'"), ("a --", "no command"), ("a when=never", "when needs"),
     ("a timeout=5", "timeout needs"), ("a on=", "on needs"), (#"a on="x"#, "on needs"),
     ("a env=A", "env needs"), ("a env=A=1 env=A=2", "given twice"), ("a undoes=", "undoes needs"),
+    ("a input.x", "input.x needs"), ("a input.x=item input.x=item", "given twice"),
+    ("a spread=1", "spread needs"), ("a retry-scope=all", "retry-scope needs"),
     ("a retries=1 retries=2", "given twice"), ("a 1 2", "given twice"), ("a [1", "not valid JSON"),
   ])
   func errorNamesTheMistake(text: String, words: String) {
     let error = #expect(throws: FlowStep.TextError.self) { try FlowStep(parsing: text) }
     #expect(error?.message.contains(words) == true)
+  }
+
+  @Test func undoesAllKeepsNamingAStepOfThatName() throws {
+    let undo = "undo when=failure undoes=all"
+    #expect(try StepFlags.steps(["a", undo])[1].undoesAll)
+    let set = try StepFlags.steps([FlowStep(name: "all")], setting: [undo], unsetting: [])
+    for steps in [try StepFlags.steps(["all", undo]), set] {
+      #expect(steps[1].undoes == ["all"] && !steps[1].undoesAll)
+    }
   }
 
   @Test(arguments: [

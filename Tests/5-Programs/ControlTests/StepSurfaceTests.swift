@@ -14,7 +14,10 @@ import Units
        "retryDelay": "30s", "environment": {"A": "two words", "B": ""}, "launcher": "ssh",
        "launcherOptions": {"host": "db1"}, "secrets": [{"name": "s", "environment": "S"}]},
       {"name": "none", "job": "k", "needs": ["a"], "payload": [1], "forEach": "/payload", "parallel": 2,
-       "allowFailure": true, "condition": "outputs.a.rows > 0"},
+       "allowFailure": true, "condition": "outputs.a.rows > 0", "spread": true, "shareWorkspace": false,
+       "repeatOnChange": false, "retryScope": "commands", "inputs": {"n": "item", "rows": "outputs.a.rows"}},
+      {"name": "all", "command": "x", "when": "failure", "undoes": "all"},
+      {"name": "b", "command": "x", "when": "failure", "undoes": ["all"]},
       {"name": "c", "command": "x", "when": "failure", "undoes": ["none"]},
       {"name": "d", "command": "x", "when": "always", "undoes": "none"}]}
     """

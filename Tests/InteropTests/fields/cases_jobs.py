@@ -27,6 +27,8 @@ from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
 from .world import YEARLY, in_days
 
+LISTENS = "StateMachineTests/JobListenerTests.swift:"
+
 
 def runs(w, _):
     """What two executions of the job are, and what a worker gets of them."""
@@ -174,6 +176,11 @@ JOB = {
     **CHILD_POLICY,
     **STEPS,
     "workspace": Tested(ETL),
+    **dict.fromkeys(
+        ["event", "filter", "coalesce", "reenter"],
+        Tested(LISTENS + "listenerFollowsEveryChangeOfItsJob"),
+    ),
+    "include_parts": Tested(LISTENS + "hostsOfARunStartAListenerOnlyWithIncludeParts"),
     **JOB_REQUESTS,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),
