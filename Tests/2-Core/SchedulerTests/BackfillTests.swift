@@ -54,8 +54,14 @@ import Units
         == (0..<300).map { time("2026-02-28T19:00:00Z") + .minutes($0) })
     #expect(leader.creationRecords.allSatisfy { $0.origin == .backfill && $0.backfill == id })
     #expect(
-      leader.machine.operations[id]?.state == .succeeded
+      leader.machine.operations[id]?.state == .running
         && leader.machine.allSchedules.first?.fired == 0)
+    for run in leader.machine.allSchedules[0].live {
+      let cancel = CancelExecutionRequest(execution: run.text).encoded()
+      leader.apply([Command(CommandHeader(.cancelExecution), body: cancel)], at: now)
+    }
+    proceed(&leader, id, at: now)
+    #expect(leader.machine.operations[id]?.state == .failed && leader.creationRecords.count == 300)
   }
 
   @Test(arguments: [OverlapPolicy.bufferAll, .skip])
@@ -67,7 +73,7 @@ import Units
     leader.apply([Command(CommandHeader(.cancelExecution), body: cancel)], at: now)
     proceed(&leader, id, at: now)
     #expect(leader.creationRecords.count == (overlap == .skip ? 1 : 2))
-    #expect(leader.machine.operations[id]?.state == (overlap == .skip ? .succeeded : .running))
+    #expect(leader.machine.operations[id]?.state == (overlap == .skip ? .failed : .running))
   }
 
   @Test func rateSpacesTheExecutionsAndADeletedScheduleEndsIt() throws {

@@ -15,10 +15,11 @@ extension SchedulingLeader {
     let body = StartOperationCommand(spec, Tally(complete: 1)).encoded()
     apply([Command(CommandHeader(.startBackfill, principal: "test"), body: body)], at: end)
     for _ in 0..<100 {
-      guard let operation = machine.operations.running.first.flatMap({ machine.operations[$0] })
+      guard let operation = machine.operations.running.last.flatMap({ machine.operations[$0] })
       else { return }
       let step = scheduler.step(of: operation, state, maximum: 7, zones: machine.zones)
       apply([Command(CommandHeader(.operationStep), body: step.encoded())], at: end)
+      if step.isFinal { return }
     }
     Issue.record("the backfill does not end")
   }

@@ -62,7 +62,7 @@ import Units
     #expect(present.due == due && scene.state.fired == 1 && scene.state.skipped == 0)
     scene.node.complete(present)
     try scene.offer(scene.past + .minutes(1))
-    #expect(scene.node.machine.operations[scene.operation]?.done == 2)
+    #expect(scene.node.machine.operations[scene.operation]?.reached == 2)
   }
 
   @Test func presentDueTimeRunsBesideABackfillThatAllowsOverlap() throws {

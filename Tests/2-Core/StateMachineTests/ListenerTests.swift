@@ -172,5 +172,48 @@ import Units
     }
     #expect(runs == expected && node.stopReasons == [reason])
     #expect(node.records(.root).isEmpty)
+    #expect(node.shownJob("on")?.health?.detail == "EVENT")
+  }
+
+  @Test(arguments: [
+    ("vm.*", UInt32(12), true), ("vm.*", 11, false), ("*.*", 12, false),
+    ("execution.completed", 12, false),
+  ])
+  func stopInTheOwnChainAlertsUnlessItIsExpected(pattern: String, version: UInt32, alerts: Bool)
+    throws
+  {
+    var node = SingleNode.notifying(version: version)
+    node.job("on", notify: NotifyPolicy(to: [SingleNode.ops]))
+    node.createConsumer { ($0.job, $0.filter) = ("on", EventFilter(names: [pattern])) }
+    _ = node.enqueue("a")
+    for _ in 0..<2 {
+      for grant in node.startAll() {
+        node.complete(grant) { $0.events = [EventDraft(name: "vm.up")] }
+      }
+      node.leadConsumers()
+    }
+    node.idle(for: .minutes(1))
+    #expect(node.stopReasons.contains("REENTRY"))
+    #expect(node.alerts.contains("late") == alerts)
+  }
+
+  @Test(arguments: ["none", "other key", "live", "ended"], [false, true])
+  func requeueNeverAppliesACoalescedEventAfterANewerOne(newer: String, byFilter: Bool) throws {
+    var node = SingleNode()
+    node.listen(#""coalesce":true"#)
+    _ = node.session()
+    try node.changeVM("1", key: "a")
+    let old = try #require(node.startAll().first)
+    node.fail(old)
+    if newer != "none" { try node.changeVM("2", key: newer == "other key" ? "b" : "a") }
+    if newer != "live" { for grant in node.startAll() { node.complete(grant) } }
+    let isSuperseded = newer == "live" || newer == "ended"
+    if byFilter {
+      let operation = try node.runToEnd(OperationSpec(.requeue, where: "state = FAILED"))
+      #expect([operation.done, operation.skipped] == (isSuperseded ? [0, 1] : [1, 0]))
+    } else {
+      #expect(node.repeatFlow(old.execution).reason == (isSuperseded ? .fieldInvalid : nil))
+    }
+    #expect(try live(node).contains("a 1 1") == !isSuperseded)
   }
 }

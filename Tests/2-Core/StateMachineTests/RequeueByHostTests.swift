@@ -16,6 +16,28 @@ import Units
     for _ in 0..<2 { try node.runRound(failing: failing) }
     #expect(node.flowTop(id).state == .failed)
     try node.runToEnd(OperationSpec(.requeue, where: "host = a"))
-    #expect(try node.runRound() == (failing == ["a"] && !stops ? ["a"] : []))
+    #expect(try node.runRound() == (failing.contains("a") && !stops ? ["a"] : []))
+  }
+
+  @Test(arguments: [Execution.ChildPolicy.continue, .failParent], [UInt32(11), 12])
+  func hostsOfAFleetRunAreRequeuedOneByOne(policy: Execution.ChildPolicy, version: UInt32) throws {
+    var node = SingleNode(version: version)
+    let hosts = (10..<23).map { "h\($0)" }
+    for host in hosts { node.worker(on: host) }
+    node.singleTryJobs("patch") { ($0.target, $0.childPolicy) = (Target(mode: .all), policy) }
+    _ = node.enqueue("patch")
+    try node.runRound(failing: Set(hosts.dropFirst()))
+    func requeue(_ names: some Collection<String>) throws -> [String] {
+      let filter = names.map { "host = \($0)" }.joined(separator: " OR ")
+      try node.runToEnd(OperationSpec(.requeue, where: filter))
+      return try node.runRound()
+    }
+    #expect(try requeue(["h10"]) == [])
+    guard version > 11 else { return #expect(try requeue(["h22"]) == []) }
+    #expect(try requeue(["h22"]) == ["h22"])
+    #expect(node.executionIDs(where: "dead_letter = true")?.count == 1)
+    #expect(try requeue(["h22"]) == [])
+    #expect(try requeue(hosts) == Array(hosts[1...11]))
+    #expect(node.executionIDs(where: "dead_letter = true") == [])
   }
 }

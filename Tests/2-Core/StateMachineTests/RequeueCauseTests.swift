@@ -136,6 +136,21 @@ import Units
     #expect(schedule.fired == 1 && schedule.skipped == 1 && schedule.live.count == 1)
   }
 
+  @Test(arguments: [false, true])
+  func requeueOrDiscardEndsTheDeadLetterInEveryView(discards: Bool) throws {
+    var node = SingleNode.notifying()
+    node.runOnce(succeeds: false)
+    let id = try #require(node.history.first)
+    func views() throws -> [Bool] {
+      let listed = try ExecutionListTests.pages(node, ListExecutionsRequest(state: .failed))
+      return ([node.storedExecution(id.text), node.flowTop(id)] + listed.flatMap(\.executions))
+        .map(\.deadLetter)
+    }
+    #expect(try views() == [true, true, true])
+    try node.runToEnd(OperationSpec(discards ? .discard : .requeue, where: "job = a"))
+    #expect(try views() == [false, false, false])
+  }
+
   @Test func commandStaysReadableForOlderBuilds() throws {
     var node = SingleNode(version: MachineVersion.v8.rawValue)
     _ = node.job("a")

@@ -108,6 +108,12 @@ import Units
     #expect([idle, started].map { node.finished($0)?.state } == [.cancelled, .completed])
   }
 
+  @Test func stateInLowerCaseIsRejectedAndCancelsNothing() {
+    let spec = OperationSpec(.cancel, where: "state = blocked")
+    let count = Query(.operationCount, StartOperationCommand(spec).encoded())
+    #expect(SingleNode().query(count).failure?.message.contains("BLOCKED") == true)
+  }
+
   @Test func cancellingByFilterLetsTheCleanupFinish() throws {
     var node = SingleNode.rollingOut(.commandSteps) { $0.steps[1].when = .always }
     _ = try node.newExecution("f")

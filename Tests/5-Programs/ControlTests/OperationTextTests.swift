@@ -29,6 +29,24 @@ import Units
     #expect(OperationText.progress(ended).contains("100 %"))
   }
 
+  @Test func failedBackfillNamesItsRunsAndTheNextCommands() {
+    let day = Instant(seconds: 1_772_420_400)
+    var ended = Operation(id: "X", kind: .backfill, state: .failed, total: 4, done: 1, failed: 1)
+    (ended.subject, ended.error) = ("load/nightly", ItemError(reason: "RUNS_FAILED"))
+    ended.failedRuns = [Operation.FailedRun(dueTime: day, execution: "A1", state: "FAILED")]
+    ended.remainingRange = TimeRange(startTime: day + .seconds(1), endTime: day + .hours(69))
+    #expect(
+      OperationText.summary(ended) == [
+        "operation X FAILED: 1 of 4 scheduled runs backfilled, 1 failed",
+        "  2026-03-02T03:00:00Z  A1  FAILED",
+        "to list the runs:       clusterctl execution list --backfill X",
+        "to rerun failed runs:   clusterctl execution requeue --backfill X --failed",
+        "to resume the backfill: clusterctl schedule backfill load/nightly --from 2026-03-02T03:00:01Z "
+          + "--until 2026-03-05T00:00:00Z --stop-on-failure",
+      ])
+    #expect(OperationText.problem(ended)?.status == .failed)
+  }
+
   @Test func unfinishedCountIsALowerBound() {
     #expect(
       OperationText.count(Operation(kind: .backfill, total: 20_000, counting: true))

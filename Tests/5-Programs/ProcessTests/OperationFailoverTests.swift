@@ -64,8 +64,13 @@ extension ProcessTests {
         "schedule", "backfill", "noon", "--from", "2018-01-01", "--until", "2020-06-19",
         "--overlap", "allow", "--rate", "30/100ms", "--yes")
       #expect(try await kill(leader, during: "BACKFILL", cluster))
+      try await eventually("the last run", within: .seconds(30)) {
+        try await cluster.ctl("operation", "list", "-o", "json").text.contains(/"liveRuns": ?"?900/)
+      }
+      // The command waits for the runs.
+      #expect(try await cluster.ctl("queue", "purge", "daily", "--yes").status == 0)
       let (status, text) = try await command
-      #expect(status == 0 && text.contains("900 of 900 scheduled runs backfilled"), "\(text)")
+      #expect(status == 1 && text.contains("900 scheduled runs backfilled, 900 failed"), "\(text)")
       let times = try await list("daily", cluster).filter { $0.origin == .backfill }
         .compactMap { $0.due?.dueTime }.sorted()
       let first = CivilDate(year: 2018, month: 1, day: 1).daysSinceEpoch

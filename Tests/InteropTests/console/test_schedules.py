@@ -126,6 +126,20 @@ class Schedules(ConsoleTest):
         self.open("/schedules/tally/daily")
         expect(self.row("started by backfill", "#past")).to_have_count(2)
 
+    def test_a_stopped_backfill_lists_its_failed_run_and_resumes(self):
+        self.site.post("/jobs", name="loader", command="false", retry={"retries": 0})
+        self.site.schedule("loader", "daily", "0 3 * 3 *")
+        self.open("/schedules/loader/daily/backfill")
+        self.fill({"From": "2025-03-01T02:00", "Until (exclusive)": "2025-03-04T02:00"})
+        self.field("Stop at the first failed run").check()
+        expect(self.main.locator(".count")).to_have_text("3 scheduled runs")
+        self.press("Run")
+        self.sees("1 of 3 scheduled runs did not complete")
+        expect(self.main.locator("#failed-runs tbody tr")).to_have_count(1)
+        self.press("Resume…")
+        expect(self.main.locator(".count")).to_have_text("2 scheduled runs")
+        expect(self.field("Stop at the first failed run")).to_be_checked()
+
     def test_a_skipped_due_time_says_why(self):
         path = self.open_new("slow", "patch.sh", cron="* * * * * *", overlap="SKIP")
         self.addCleanup(self.site.api.ok, "DELETE", path)

@@ -483,6 +483,9 @@ method(
         ),
         **values("overlap", Guards(), "BUFFER_ONE CANCEL_OTHER TERMINATE_OTHER"),
         "skip": Tested("InteropTests/console/test_calendars.py:test_excluded_times_are_made_up"),
+        "stop_on_failure": Tested(
+            "StateMachineTests/BackfillReportTests.swift:firstFailureStopsTheBackfillOnRequest"
+        ),
         "rate.permits": SPACING,
         "rate.period": SPACING,
         **EVEN_RATE,

@@ -379,6 +379,14 @@ public struct VersionRule: Sendable {
   public static let oneDefinitionLanguage = VersionRule(since: .v12)
   /// A backfill waits for its runs, and counts those that fail.
   public static let backfillsReportRuns = VersionRule(since: .v12)
+  /// The scheduled time and the backfill of a run pass to its events, and to the runs that it causes.
+  public static let scheduledTimeFollows = VersionRule(since: .v12)
+  /// A listener that is stopped in its own chain raises an alert, unless the stop is to be expected.
+  public static let reentryAlerts = VersionRule(since: .v12)
+  /// A requeue by host runs only the named hosts of a fleet run.
+  public static let requeuesSingleHosts = VersionRule(since: .v12)
+  /// A coalescing listener's execution cannot be requeued once its key has had a newer event.
+  public static let supersededEvents = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -124,7 +124,6 @@ struct FailingJobsTable {
   private func failed(_ job: JobSummary) async throws -> [HTML] {
     let (rights, failing) = (job.rights(context), job.health?.state == .failing ? job.health : nil)
     let last = try await context.executionIfStored(job.lastFailure?.execution)
-    // An execution's own `deadLetter` stays true after it is run again or dismissed.
     var dead: Execution?
     if job.deadLetters > 0 {
       dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first

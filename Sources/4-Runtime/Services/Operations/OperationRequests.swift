@@ -175,6 +175,7 @@ enum OperationRequests {
         "a backfill supports only the overlap policies BUFFER_ALL, ALLOW and SKIP")
     }
     backfill.spacing = try OperationSpec.spacing(of: request.rate)
+    backfill.stopsOnFailure = request.stopOnFailure
     return backfill
   }
 }

@@ -14,6 +14,15 @@ extension ServiceContext {
   func worded(_ operation: Operation) -> Operation {
     var operation = operation
     operation.description = operation.sentence
+    if operation.error?.reason == "RUNS_FAILED" {
+      let times = operation.failedRuns.prefix(3).map {
+        "\($0.dueTime ?? .epoch)".replacing(".000000", with: "")
+      }
+      operation.error?.message = """
+        \(operation.failed) of \(operation.total) scheduled runs did not complete: \
+        \(times.joined(separator: ", "))\(operation.failed > times.count ? " and others" : "")
+        """
+    }
     // The record may be newer than the response, but its item errors are only ever appended to.
     guard let id = RecordID(text: operation.id),
       let record = node.readMachine({ $0.operations[id] })

@@ -345,6 +345,11 @@ extension Refusal {
       to process the remaining items
       """
     case .operationEnded(let id): "operation \(id) has already finished"
+    case .superseded(let id, let newer):
+      """
+      execution \(id) would apply outdated state, because its listener has since received a newer \
+      event for the same key: see execution \(newer), and discard this one
+      """
 
     // Limits.
     case .entryFull:

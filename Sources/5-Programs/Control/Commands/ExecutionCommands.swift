@@ -89,19 +89,29 @@ enum ExecutionText {
     return lines + own.lines(of: StatedJob.type, except: [])
   }
 
-  static func table(_ executions: [Execution], wide: Bool) -> Table {
+  /// - Parameter ofBackfill: whether to show each run's scheduled time and its requeue.
+  static func table(_ executions: [Execution], wide: Bool, ofBackfill: Bool = false) -> Table {
     let now = TimeText.now()
     var table = Table(
       [
-        .init("ID"), .init("JOB"), .init("STATE"), .init("ATTEMPT"), .init("STARTED"),
+        .init("ID"), .init(ofBackfill ? "SCHEDULED" : "JOB"), .init("STATE"), .init("ATTEMPT"),
+        .init("STARTED"),
         .init("TOOK"), .init("WORKER"), .init("REASON"),
       ] + (wide ? [.init("QUEUE"), .init("CREATED")] : []), width: Terminal.width)
     for execution in executions {
       let part = [execution.host, execution.step].filter { !$0.isEmpty }.joined(separator: "/")
-      let why = [part.isEmpty ? "" : "[\(part)]", reason(execution)].filter { !$0.isEmpty }
+      var why = [part.isEmpty ? "" : "[\(part)]", reason(execution)].filter { !$0.isEmpty }
+      let due = execution.due?.dueTime.map(TimeText.utc) ?? ""
+      if ofBackfill {
+        if !execution.requeuedAs.isEmpty {
+          why.insert("[requeued as \(execution.requeuedAs)]", at: 0)
+        }
+      } else if execution.origin == .backfill {
+        why.insert("[backfill of \(due)]", at: 0)
+      }
       table.add(
         [
-          execution.id, execution.job, state(execution.state),
+          execution.id, ofBackfill ? due : execution.job, state(execution.state),
           attempt(execution),
           execution.startTime.map { TimeText.moment($0, now: now) } ?? "–",
           duration(execution, now: now), execution.worker, why.joined(separator: " "),

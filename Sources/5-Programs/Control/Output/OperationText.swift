@@ -22,7 +22,8 @@ enum OperationText {
   }
 
   private static func leftOut(_ operation: Operation) -> String {
-    (operation.failed > 0 ? ", \(NumberText.grouped(operation.failed)) failed" : "")
+    (operation.liveRuns > 0 ? ", \(NumberText.grouped(operation.liveRuns)) unfinished" : "")
+      + (operation.failed > 0 ? ", \(NumberText.grouped(operation.failed)) failed" : "")
       + (operation.skipped > 0 ? ", \(NumberText.grouped(operation.skipped)) skipped" : "")
   }
 
@@ -56,9 +57,33 @@ enum OperationText {
     line += ": \(NumberText.grouped(operation.done)) of \(count(operation)) \(verb)"
     var lines = [line + leftOut(operation)]
     lines += operation.itemErrors.map { "  " + text($0) }
-    let shown = UInt64(operation.itemErrors.count)
+    lines += operation.failedRuns.map { run in
+      "  \(TimeText.utc(run.dueTime ?? .epoch))  \(run.execution)  \(run.state)"
+        + (run.completedAs.isEmpty ? "" : ", since completed as \(run.completedAs)")
+    }
+    let shown = UInt64(lines.count - 1)
     if shown > 0, operation.failed > shown {
       lines.append("  … and \(NumberText.grouped(operation.failed - shown)) more")
+    }
+    return lines + nextSteps(operation)
+  }
+
+  /// Returns the commands that deal with the failed and the remaining runs of a backfill.
+  private static func nextSteps(_ backfill: Operation) -> [String] {
+    var lines: [String] = []
+    let open = backfill.failedRuns.filter(\.completedAs.isEmpty)
+    if !open.isEmpty || backfill.kind == .backfill && backfill.failed > backfill.failedRuns.count {
+      // Without --failed, a requeue includes cancelled runs.
+      let flag = open.contains { $0.state == "CANCELLED" } ? "" : " --failed"
+      lines.append("to list the runs:       clusterctl execution list --backfill \(backfill.id)")
+      lines.append(
+        "to rerun failed runs:   clusterctl execution requeue --backfill \(backfill.id)\(flag)")
+    }
+    if let start = backfill.remainingRange?.startTime, let end = backfill.remainingRange?.endTime {
+      lines.append(
+        "to resume the backfill: clusterctl schedule backfill \(backfill.subject) "
+          + "--from \(TimeText.utc(start)) --until \(TimeText.utc(end))"
+          + (backfill.error?.reason == "RUNS_FAILED" ? " --stop-on-failure" : ""))
     }
     return lines
   }

@@ -276,12 +276,13 @@ struct JobTable: Sendable {
   /// bypasses the checks in the subscript.
   mutating func addStatistics(
     _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
-    _ output: inout ApplyOutput
+    keepsFailing: Bool = false, _ output: inout ApplyOutput
   ) {
     let maySkip = version.follows(.omittedWork)
     jobs[Int(job)].counts.statistics.add(id, ended, maySkip: maySkip, &output)
     if version.follows(.dailyJobHistory) {
-      jobs[Int(job)].counts.statistics.history.add(id, ended, maySkip: maySkip, &output)
+      jobs[Int(job)].counts.statistics.history.add(
+        id, ended, maySkip: maySkip, keepsFailing: keepsFailing, &output)
     }
   }
 

@@ -22,7 +22,10 @@ extension StateMachine {
       return .answer(ListSkipsResponse().encoded())
     }
     let backfills = operations.all.filter {
-      $0.spec.backfill.schedule == id && ($0.state == .running || $0.state == .succeeded)
+      // A backfill that has started all its runs counts even if some failed.
+      $0.spec.backfill.schedule == id
+        && ($0.state == .running || $0.state == .succeeded
+          || $0.runs != nil && $0.reached >= $0.tally.count)
     }
     // Limit the range, because the store may have newer records by the time of the read. They would
     // duplicate `history.newest`.

@@ -25,9 +25,7 @@ extension StateMachine {
     let emitted = try events(message.events, "fail.events")
     try checkEmitted(emitted, by: execution, in: session)
     let origin = EventOrigin(
-      cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
-      source: defaultSource(jobs[job: execution.job].name, kind: "job"),
-      requesters: execution.options.sharedRequesters)
+      of: execution, source: defaultSource(jobs[job: execution.job].name, kind: "job"), at: version)
     if let refusal = refuse(events: emitted, from: origin, path: { "fail.events[\($0)]" }) {
       throw refusal.forReport
     }

@@ -48,6 +48,9 @@ extension StateMachine {
       }
       (new.cause, new.root, new.chain) = (execution.id, execution.root, execution.chain)
       new.otherRequesters = execution.options.requesters
+      new.inherited = execution.scheduledTime(at: version).map {
+        ExecutionCause(following: $0, at: time)
+      }
       let decision = deduplicate(&new)
       // The completing execution releases its own deduplication key, so a follow-up may take it.
       let isFreed = decision.other == execution.id

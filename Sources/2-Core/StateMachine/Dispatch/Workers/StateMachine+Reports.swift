@@ -51,9 +51,7 @@ extension StateMachine {
     try checkEmitted(report.events, by: execution, in: session)
     var created: [RecordID] = []
     let origin = EventOrigin(
-      cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
-      source: defaultSource(jobs[job: execution.job].name, kind: "job"),
-      requesters: execution.options.sharedRequesters)
+      of: execution, source: defaultSource(jobs[job: execution.job].name, kind: "job"), at: version)
     if version.follows(.rejectedReports) { entry.completing = slot }
     defer { entry.completing = nil }
     if !report.events.isEmpty || !report.followUps.isEmpty,

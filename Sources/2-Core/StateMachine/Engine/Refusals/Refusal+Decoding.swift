@@ -112,6 +112,7 @@ extension Refusal {
     case 142:
       self = .delayedEventsFull(
         count: record.integer(), bytes: record.integer(), isFinal: record.flag())
+    case 144: self = .superseded(record.id(), by: record.id())
     case 143: self = .hookCallsFull(count: record.integer())
     case 150: self = .badLaunch(record.text(), rule: record.value(), text: record.text())
     case 155: self = .secret(SecretRefusal(from: &record))

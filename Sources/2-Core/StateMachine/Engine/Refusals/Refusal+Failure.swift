@@ -71,7 +71,8 @@ extension Refusal {
     case .jobHasLiveExecutions: (.failedPrecondition, .jobHasLiveExecutions)
     case .executionLive: (.failedPrecondition, .executionLive)
     case .executionEnded: (.failedPrecondition, .executionTerminal)
-    case .moduleEnabled, .routeDisabled, .newestMember, .dueTimeDecided, .operationEnded:
+    case .moduleEnabled, .routeDisabled, .newestMember, .dueTimeDecided, .operationEnded,
+      .superseded:
       (.failedPrecondition, .fieldInvalid)
     case .sessionExpired: (.failedPrecondition, .sessionExpired)
     case .bundleUnknown, .bundleIncomplete: (.failedPrecondition, .bundleUnknown)

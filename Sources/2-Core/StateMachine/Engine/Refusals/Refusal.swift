@@ -113,6 +113,8 @@ public enum Refusal: Error, Hashable, Sendable {
   /// The scheduled time has already been run or skipped.
   case dueTimeDecided(Instant)
   case operationEnded(RecordID)
+  /// A coalescing listener has had a newer event for the key of the execution that is to be requeued.
+  case superseded(RecordID, by: RecordID)
   /// The consumer has not delivered an event with this offset.
   case notDelivered(String, offset: UInt64)
   /// The consumer delivers its events to a job, so clients cannot fetch them.

@@ -12,7 +12,7 @@ enum RuntimeCatalog {
 
   private static let recovery = "from_cluster from_index from_term node name done_time held? note?"
   private static let consumer = "consumer version offset"
-  private static let execution = "execution job state attempt parent? part? reason?"
+  private static let execution = "execution job state attempt parent? part? reason? due? backfill?"
   private static let decision = "execution job principal? note?"
   private static let freeze = "freeze scope filter? note? until_time? principal?"
   private static let job = "job id version principal?"

@@ -13,6 +13,8 @@ struct CoalescedEvents: Sendable {
   }
 
   static let maxBytes = 64 << 20
+  /// The beginning of the deduplication key of a coalescing listener's execution.
+  static let keyPrefix = "event:"
 
   /// Keyed by the live execution that each run is waiting for.
   private var runs = PartitionedDictionary<RecordID, Run>()
@@ -99,5 +101,37 @@ extension StateMachine {
     coalesced[RecordID(holder)] = run
     roots.hold(for: run.newest)
     return true
+  }
+}
+
+/// A coalesced event carries the complete state, so a requeue must not apply it after a newer one. The
+/// leader looks for a newer execution that has ended, and apply for one that is live.
+extension RequeueSource {
+  /// The hash of the job and the deduplication key, if the source is a coalescing listener's execution.
+  var coalescingKey: Hash128? {
+    guard cause?.event ?? .none != .none, dedupKey.utf8.starts(with: CoalescedEvents.keyPrefix.utf8)
+    else { return nil }
+    return Hash128(of: Bytes(dedupKey.utf8), seed: job.rawValue)
+  }
+
+  /// Reads the index entry of the newest execution that has handled a later event for the same key.
+  var successorRead: StoreRead? {
+    guard let key = coalescingKey else { return nil }
+    let later = Keys.Range(
+      lower: ExecutionIndex.key(label: key.low, RecordID(execution.rawValue + 1)),
+      upper: ExecutionIndex.key(label: key.low, RecordID(.max)))
+    return .scan(later, reversed: true, limit: 1, bytes: 1 << 10)
+  }
+}
+
+extension StateMachine {
+  func checkNotSuperseded(_ source: RequeueSource) throws(Refusal) {
+    guard version.follows(.supersededEvents), let key = source.coalescingKey,
+      let holder = dedup[key]
+    else { return }
+    for id in [holder] + (successors[key].map(Array.init) ?? [])
+    where coalesced[id] != nil || parentExecution(of: id)?.chain.isEmpty == false {
+      throw .superseded(source.execution, by: id)
+    }
   }
 }

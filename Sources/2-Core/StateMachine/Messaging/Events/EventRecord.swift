@@ -20,6 +20,8 @@ public struct EventRecord: Hashable, Sendable {
   public var principal = ""
   /// The requesters of `execution`, who also become the requesters of the runs that the event starts.
   var requesters: Boxed<[String]>?
+  /// Set if a scheduled run has led to the event, from machine version 12 on.
+  var scheduled: ScheduledTime?
   public var headers: [Label] = []
   /// The listeners that led to this event. Stored from machine version 9 on.
   var chain: [RecordID] = []
@@ -62,12 +64,10 @@ public struct EventRecord: Hashable, Sendable {
   }
 
   func write(to record: inout RecordWriter) {
-    if let requesters {
-      record.byte(2)
-      record.texts(requesters.value)
-    } else {
-      record.byte(1)
-    }
+    let format: UInt8 = if case .some = requesters { 2 } else { 1 }
+    record.byte(scheduled == nil ? format : format + 2)
+    if let requesters { record.texts(requesters.value) }
+    scheduled?.write(to: &record)
     record.id(id)
     record.time(time)
     record.text(name)
@@ -95,11 +95,10 @@ public struct EventRecord: Hashable, Sendable {
 
   public init?(offset: UInt64, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    switch record.byte() {
-    case 1: break
-    case 2: requesters = Boxed(record.texts())
-    default: return nil
-    }
+    let format = record.byte()
+    guard (1...4).contains(format) else { return nil }
+    if format % 2 == 0 { requesters = Boxed(record.texts()) }
+    if format > 2 { scheduled = ScheduledTime(from: &record) }
     self.offset = offset
     id = record.id()
     time = record.time()

@@ -32,6 +32,18 @@ struct EventOrigin: Sendable {
   var principal = ""
   var isNamedByRoot = false
   var requesters: Boxed<[String]>?
+  var scheduled: ScheduledTime?
+}
+
+extension EventOrigin {
+  /// The origin of an event that an execution emits, or that describes the execution.
+  @inline(__always)
+  init(of execution: borrowing LiveExecution, source: String, at version: UInt32) {
+    self.init(
+      cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
+      source: source, requesters: execution.options.sharedRequesters,
+      scheduled: execution.scheduledTime(at: version))
+  }
 }
 
 extension EventRecord {
@@ -57,6 +69,7 @@ extension EventRecord {
     execution = origin.execution
     principal = origin.principal
     requesters = origin.requesters
+    scheduled = origin.scheduled
     headers = new.headers
     hasHTTPHeaders = new.hasHTTPHeaders
     chain = origin.chain

@@ -60,12 +60,25 @@ extension StateMachine {
       isReplay: isReplay, count: count, withHeaders: version.follows(.hookHeaders))
     new.contentType = "application/json"
     new.cause = event.id
+    if let scheduled = event.scheduled {
+      new.inherited = ExecutionCause(following: scheduled, event: event.id, at: time)
+    }
     new.root = event.root
     new.chain = event.chain + [jobs[job: job].id]
     if tracksRequester(of: job) { new.principal = event.principal }
     if let inherited = event.requesters { new.otherRequesters = inherited.value }
     if count != nil { new.dedupKey = event.dedupKey }
     return new
+  }
+
+  /// Returns whether a stop deserves an alert. A listener cannot avoid causing system events, and one
+  /// whose pattern begins with a wildcard is bound to meet the events that it emits.
+  private func losesWork(stopping listener: Listener, for event: EventRecord, _ reason: String)
+    -> Bool
+  {
+    guard reason == "REENTRY" else { return reason != "NOT_FROM_RUNTIME" }
+    return version.follows(.reentryAlerts) && !event.isSystem
+      && listener.pattern.utf8.first != UInt8(ascii: "*")
   }
 
   /// Publishes a `listener.stopped` event. That event starts no listeners, because they could be
@@ -75,8 +88,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     guard let job = jobs.slot(of: listener.job) else { return }
-    // These two reasons are intended, whereas the others lose work.
-    if version.follows(.omittedWork), reason != "REENTRY", reason != "NOT_FROM_RUNTIME" {
+    if version.follows(.omittedWork), losesWork(stopping: listener, for: event, reason) {
       var watch = notificationState.watches[listener.job]
       var drop = MissedRuns(schedule: .none, since: time)
       drop.add(1 + (watch.misses.first { $0.cause == .event }?.count ?? 0), .event, isSerious: true)
@@ -94,7 +106,8 @@ extension StateMachine {
       "chain", event.chain.map { id in jobs.slot(of: id).map { jobs[job: $0].name } ?? id.text })
     let new = NewEvent(name: "listener.stopped", key: jobs[job: job].name, payload: text.closed())
     let origin = EventOrigin(
-      cause: event.id, root: event.root, chain: event.chain, source: StateMachine.systemSource)
+      cause: event.id, root: event.root, chain: event.chain, source: StateMachine.systemSource,
+      scheduled: event.scheduled)
     var stop = EventRecord(new, origin, id: entry.nextID(), at: time)
     appendWithoutListeners(&stop, &output)
   }
@@ -103,5 +116,5 @@ extension StateMachine {
 extension EventRecord {
   /// The deduplication key of a coalescing listener's execution. All events without a key share one
   /// deduplication key.
-  fileprivate var dedupKey: String { "event:\(key)" }
+  fileprivate var dedupKey: String { CoalescedEvents.keyPrefix + key }
 }

@@ -111,6 +111,10 @@ extension StateMachine {
   ) -> RecordID {
     let id = entry.nextID()
     var event = EventRecord(new, origin, id: id, at: time)
+    // A handler that publishes through the API names its execution as the cause.
+    if new.cause != .none, let slot = executions.slot(of: new.cause) {
+      event.scheduled = executions[slot].scheduledTime(at: version) ?? event.scheduled
+    }
     var work = 0
     if new.notBefore == nil { append(&event, work: &work, &output) } else { delay(event, &output) }
     return id
@@ -176,11 +180,13 @@ extension StateMachine {
       text.raw("part", Bytes("true".utf8))
     }
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
+    var origin = EventOrigin(of: execution, source: StateMachine.systemSource, at: version)
+    origin.isNamedByRoot = isNamedByRoot
+    if let scheduled = origin.scheduled {
+      text.member("due", scheduled.due)
+      if scheduled.backfill != .none { text.member("backfill", scheduled.backfill) }
+    }
     let new = NewEvent(name: name ?? state.eventName, key: job, payload: text.close())
-    let origin = EventOrigin(
-      cause: execution.id, root: execution.root, execution: execution.id,
-      chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot,
-      requesters: execution.options.sharedRequesters)
     guard execution.options.isOwnPart, execution.options.flow?.host.isEmpty == true else {
       return publish(new, origin, &output)
     }

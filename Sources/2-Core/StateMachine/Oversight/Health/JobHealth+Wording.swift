@@ -228,7 +228,9 @@ extension JobHealth {
     case "EVENT":
       let list = "'clusterctl event list --system --name listener.stopped'"
       let what = "The job missed \(count) of its events because of a full queue or another limit"
-      return (what, "Find the events with \(list), and replay them.")
+      let reentry =
+        "If the reason is REENTRY, first raise 'reenter', or exclude them with a filter."
+      return (what, "Find the events with \(list), and replay them. \(reentry)")
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",

@@ -122,7 +122,7 @@ extension StateMachine {
     failure?.incident = isOwnIncident ? nil : incident(of: execution)
     if watch.failedPart?.parent == execution.id { watch.failedPart = nil }
     if !execution.options.isOwnPart {
-      if ended.state != .cancelled, !hasSkippedWork(ended) {
+      if ended.state != .cancelled, !isInconclusive(execution, ended) {
         watch.failure = failure
         // The successes of one schedule must not keep another one below the threshold forever.
         let schedule = execution.schedule
@@ -173,9 +173,11 @@ extension StateMachine {
     sendOutput(of: execution, ended, policy, except: informed.map(\.recipient), &output)
   }
 
-  /// A run that has skipped its work does not show that the job works again.
-  private func hasSkippedWork(_ ended: FinishedExecution) -> Bool {
+  /// A run does not show that the job works again if it has skipped its work, or if it belongs to a
+  /// backfill that still has failed runs.
+  private func isInconclusive(_ execution: LiveExecution, _ ended: FinishedExecution) -> Bool {
     SkippedWork.isReported(by: ended) && version.follows(.omittedWork)
+      || execution.isOfBackfill && ended.state == .completed && leavesFailedRuns(execution)
   }
 
   /// Describes a failed run. A parent has no log or error of its own, so it uses those of its first
@@ -233,12 +235,13 @@ extension StateMachine {
       lasting.append(.ranTooLong)
     }
     for kind in watch.alerts where !lasting.contains(kind) { watch.lapse(kind) }
-    let over = ended.state == .completed && !hasSkippedWork(ended) ? watch.lapsed : []
+    let over = ended.state == .completed && !isInconclusive(execution, ended) ? watch.lapsed : []
     if !over.isEmpty { (watch.lapsed, watch.nextCheck) = ([], time) }
     if watch.alerts.isEmpty { watch.lastNotified = .epoch }
     notificationState.watches.set(watch, of: ended.job, &output)
     guard !over.isEmpty else {
-      if version.follows(.incidents), ended.state == .cancelled || hasSkippedWork(ended) {
+      if version.follows(.incidents), ended.state == .cancelled || isInconclusive(execution, ended)
+      {
         checkSoon(execution.job, &output)
       }
       return

@@ -112,7 +112,7 @@ extension StateMachine {
     let origin = EventOrigin(
       cause: execution?.id ?? .none, root: execution?.root ?? .none,
       execution: execution?.id ?? .none, chain: execution?.chain ?? [],
-      source: StateMachine.systemSource)
+      source: StateMachine.systemSource, scheduled: execution?.scheduledTime(at: version))
     notificationState.events.append((event, origin))
   }
 

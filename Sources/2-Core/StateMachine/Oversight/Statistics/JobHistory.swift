@@ -31,8 +31,10 @@ struct JobHistory: Sendable, Hashable {
 
   init() {}
 
+  /// - Parameter keepsFailing: whether a completed run leaves the count of failures as it is.
   mutating func add(
-    _ id: RecordID, _ ended: borrowing FinishedExecution, maySkip: Bool, _ output: inout ApplyOutput
+    _ id: RecordID, _ ended: borrowing FinishedExecution, maySkip: Bool, keepsFailing: Bool = false,
+    _ output: inout ApplyOutput
   ) {
     let run = Run(
       execution: id, state: ended.state, ended: ended.ended,
@@ -50,7 +52,7 @@ struct JobHistory: Sendable, Hashable {
     if runs.count == JobHistory.maxRuns { runs.removeFirst() }
     runs.append(run)
     if run.state == .completed {
-      if failures > 0, maySkip, SkippedWork.isReported(by: ended) { return }
+      if failures > 0, keepsFailing || maySkip && SkippedWork.isReported(by: ended) { return }
       (failures, firstFailure) = (0, .epoch)
     } else if run.state.isFailure {
       if failures == 0 { firstFailure = run.ended }

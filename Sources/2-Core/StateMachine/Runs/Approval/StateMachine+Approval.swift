@@ -115,9 +115,7 @@ extension StateMachine {
     text.member("job", job)
     if !principal.isEmpty { text.member("principal", principal) }
     if let note = live.options.approval?.note, !note.isEmpty { text.member("note", note) }
-    let origin = EventOrigin(
-      cause: live.id, root: live.root, execution: live.id, chain: live.chain,
-      source: StateMachine.systemSource, requesters: live.options.sharedRequesters)
+    let origin = EventOrigin(of: live, source: StateMachine.systemSource, at: version)
     return (NewEvent(name: name, key: job, payload: text.closed()), origin)
   }
 

@@ -127,6 +127,7 @@ extension StateMachine {
     let hadOwnRecord =
       live.footprint.map { $0.payloadBytes > NewExecutionRecord.inlineLimit } ?? true
     live.footprint?.payloadBytes = UInt32(new.payload.count)
+    executions[slot].carriedTime = new.carriedTime
     store(replaced: live, at: slot, &output)
 
     var creation = creationRecord(of: live, new)
@@ -196,6 +197,7 @@ extension StateMachine {
     (record.created, record.due, record.notBefore) = (live.created, live.due, live.notBefore)
     (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
     (record.placement, record.options) = (live.placement?.requested, live.options)
+    record.inherited = new.inherited
     record.options.approval = nil
     record.options.runner = nil
     (record.origin, record.principal, record.trace) = (new.origin, new.principal, new.trace)

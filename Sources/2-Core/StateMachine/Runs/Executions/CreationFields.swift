@@ -4,6 +4,7 @@ import Units
 /// The fields of a `NewExecutionRecord` that differ between executions that are enqueued together.
 /// `NewExecution` also has them, so they can be encoded without building that record.
 protocol CreationFields {
+  var origin: ExecutionOrigin { get }
   var startBy: Instant { get }
   var trace: String { get }
   var dedupKey: String { get }
@@ -34,9 +35,12 @@ extension CreationFields {
   /// - Parameter labels: Labels that are already encoded, which are used instead of `self.labels`.
   func writeTail(to record: inout RecordWriter, labels encoded: ArraySlice<UInt8> = []) {
     let payload = inlinePayload
+    // Requeues and children always inherit a cause. For other origins, an empty schedule announces it.
+    var hasSchedule = schedule != .none
+    if origin == .listener || origin == .followUp, case .some = inherited { hasSchedule = true }
     let mask: UInt8 =
       (startBy == .epoch ? 0 : 1) | (trace.isEmpty ? 0 : 2) | (dedupKey.isEmpty ? 0 : 4)
-      | (schedule == .none ? 0 : 8) | (cause == .none ? 0 : 16)
+      | (hasSchedule ? 8 : 0) | (cause == .none ? 0 : 16)
       | (requeuedFrom == .none ? 0 : 32) | (labels.isEmpty && encoded.isEmpty ? 0 : 64)
       | (payload == nil ? 0 : 128)
     record.byte(mask)

@@ -16,6 +16,16 @@ struct ExecutionCause: Hashable, Sendable {
 }
 
 extension ExecutionCause {
+  /// The cause of an execution to which a scheduled run has led. It names no schedule, because the
+  /// execution is not one of the schedule's runs.
+  init(following scheduled: ScheduledTime, event: RecordID = .none, at time: Instant) {
+    self.init(
+      due: scheduled.due, jittered: scheduled.due, fired: time, standsFor: 1,
+      backfill: scheduled.backfill, event: event)
+  }
+
+  var isScheduled: Bool { schedule != .none || standsFor > 0 }
+
   func write(to record: inout RecordWriter) {
     record.time(due)
     record.duration(jittered - due)
@@ -48,5 +58,46 @@ extension NewExecutionRecord {
         due: due, jittered: notBefore, fired: created, schedule: schedule,
         scheduleName: scheduleName, standsFor: standsFor, backfill: backfill,
         event: origin == .listener ? cause : .none)
+  }
+}
+
+/// What a scheduled run passes on to its parts, its events and its follow-ups.
+struct ScheduledTime: Hashable, Sendable {
+  var due: Instant
+  var backfill = RecordID.none
+}
+
+extension ScheduledTime {
+  func write(to record: inout RecordWriter) {
+    record.time(due)
+    record.id(backfill)
+  }
+
+  init(from record: inout RecordReader) { self.init(due: record.time(), backfill: record.id()) }
+}
+
+extension CreationFields {
+  /// The backfill of which this execution is a run, or the requeue of a run.
+  var ownBackfill: RecordID {
+    guard origin == .requeue, let inherited, inherited.schedule != .none else { return backfill }
+    return inherited.backfill
+  }
+}
+
+extension NewExecution {
+  /// The value for `LiveExecution.carriedTime`.
+  var carriedTime: ScheduledTime? {
+    if backfill != .none, let due { return ScheduledTime(due: due, backfill: backfill) }
+    guard let inherited, inherited.isScheduled else { return nil }
+    return ScheduledTime(due: inherited.due, backfill: inherited.backfill)
+  }
+}
+
+extension LiveExecution {
+  /// Returns the scheduled time that the execution passes on, if it has one.
+  @inline(__always)
+  func scheduledTime(at version: UInt32) -> ScheduledTime? {
+    guard schedule != .none, role.isRegular else { return carriedTime }
+    return version.follows(.scheduledTimeFollows) ? ScheduledTime(due: due) : nil
   }
 }

@@ -102,7 +102,7 @@ extension Rendering {
     execution.startByTime = time(creation.startBy)
     if !creation.trace.isEmpty { execution.trace = TraceContext(traceparent: creation.trace) }
     let cause = creation.firstCause
-    if cause.schedule != .none { execution.due = due(cause) }
+    if cause.isScheduled { execution.due = due(cause) }
   }
 
   static func due(_ cause: ExecutionCause) -> DueTime {
@@ -123,7 +123,6 @@ extension Rendering {
     execution.endReason = ended.reason
     execution.approval = ended.approval?.value
     execution.cancelReason = ended.cancelNote
-    execution.deadLetter = ended.isDeadLetter
     execution.resultBytes = ended.resultSize
     execution.resultContentType = ended.resultType
     execution.result = ended.result ?? []

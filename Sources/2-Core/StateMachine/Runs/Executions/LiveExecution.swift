@@ -168,6 +168,17 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.requeuedFrom ?? .none }
     set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
   }
+  /// The scheduled time of an execution that is not a regular run of a schedule, and so has another
+  /// `due`. Set from machine version 12 on.
+  var carriedTime: ScheduledTime? {
+    get { rare?.value.carriedTime }
+    set { change(isSet: newValue != nil) { $0.carriedTime = newValue } }
+  }
+  /// Whether the execution is a run of the backfill in `carriedTime`, or the requeue of such a run.
+  var isOfBackfill: Bool {
+    get { rare?.value.isOfBackfill ?? false }
+    set { change(isSet: newValue) { $0.isOfBackfill = newValue } }
+  }
   /// The hashes of the labels that `ExecutionIndex` has keys for.
   var labelHashes: [UInt64] {
     get { extras.box?.value.labelHashes ?? [] }
@@ -246,6 +257,8 @@ struct LiveExecution: Sendable, Hashable {
     var chain: [RecordID] = []
     var addedHost = ""
     var requeuedFrom = RecordID.none
+    var carriedTime: ScheduledTime?
+    var isOfBackfill = false
   }
 
   @inline(__always)
@@ -353,7 +366,9 @@ struct LiveExecution: Sendable, Hashable {
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is omitted if it is 0.
     var marks: UInt8 = isFixed ? 16 : 0
-    if case .some = rare { marks |= (wasDropped ? 32 : 0) | (rejection == nil ? 0 : 64) }
+    if case .some = rare {
+      marks |= (wasDropped ? 32 : 0) | (rejection == nil ? 0 : 64) | (carriedTime == nil ? 0 : 128)
+    }
     let more: UInt8 =
       (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
       | (blocks.isEmpty ? 0 : 8) | marks
@@ -364,6 +379,9 @@ struct LiveExecution: Sendable, Hashable {
     if more & 8 != 0 { record.byte(blocks.rawValue) }
     placement?.fixed?.write(to: &record)
     if more & 64 != 0 { rejection?.write(to: &record) }
+    guard more & 128 != 0 else { return }
+    carriedTime?.write(to: &record)
+    record.flag(isOfBackfill)
   }
 
   /// A decoded record. The caller has to look up the slots.
@@ -435,6 +453,9 @@ struct LiveExecution: Sendable, Hashable {
     }
     live.wasDropped = more & 32 != 0
     if more & 64 != 0 { live.rejection = .read(from: &record) }
+    if more & 128 != 0 {
+      (live.carriedTime, live.isOfBackfill) = (ScheduledTime(from: &record), record.flag())
+    }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

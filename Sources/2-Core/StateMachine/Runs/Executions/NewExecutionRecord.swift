@@ -41,7 +41,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
-  /// The cause that a requeued execution or a child inherits. Stored from machine version 9 on.
+  /// The cause that a requeued execution or a child inherits, from machine version 9 on. From version
+  /// 12 on, a listener's execution or a follow-up has one if a scheduled run has led to it.
   var inherited: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()
@@ -112,7 +113,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
     }
     if mask & 128 != 0 { payload = record.blob() }
     if origin == .backfill { backfill = record.id() }
-    if origin == .requeue || origin == .child, !record.isAtEnd {
+    if origin == .requeue || origin == .child || mask & 8 != 0 && schedule == .none, !record.isAtEnd
+    {
       inherited = ExecutionCause(from: &record)
     }
     if !record.isAtEnd { placement = .read(from: &record) }

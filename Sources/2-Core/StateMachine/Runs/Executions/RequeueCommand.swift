@@ -23,6 +23,8 @@ public struct RequeueSource: Hashable, Sendable {
   var dedupKey = ""
   /// Empty if the execution was in its job's queue. The new execution then follows the job.
   var queue = ""
+  /// If not empty, a fleet run is repeated only on these hosts. Apply sets it, so it is not encoded.
+  var onlyHosts: [String] = []
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,

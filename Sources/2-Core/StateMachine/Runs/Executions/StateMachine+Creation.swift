@@ -115,6 +115,10 @@ extension StateMachine {
     live.chain = new.chain
     live.requeuedFrom = new.requeuedFrom
     live.placement = new.placement
+    if new.origin != .enqueue, version.follows(.scheduledTimeFollows), let carried = new.carriedTime
+    {
+      (live.carriedTime, live.isOfBackfill) = (carried, new.ownBackfill != .none)
+    }
     if jobs[job: new.job].limits != nil {
       let (own, payload) = (new.options.limits, new.payload)
       new.options.limits = limitOptions(own, job: jobSlot, payload: payload)

@@ -54,6 +54,7 @@ extension StateMachine {
     if state == .failed || state == .timeout, !before.options.isChild, !isOneOff(job: before.job) {
       ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }
+    if before.isOfBackfill { noteBackfilled(before, state, &output) }
     if version.follows(.runContexts) {
       addToHistory(before, &ended, &output)
     } else {
@@ -105,12 +106,18 @@ extension StateMachine {
       ended.labelHashes.append(searchIndex.note(host: ended.last.details.host, in: index, &output))
     }
     if ended.hasIgnoredFailures { ended.labelHashes.append(ExecutionIndex.ignoredFailures) }
+    // The index shows a requeue whether a coalescing listener has had a newer event for the same key.
+    if before.dedup != .zero, before.chain.last == ended.job, version.follows(.supersededEvents) {
+      ended.labelHashes.append(before.dedup.low)
+    }
     searchIndex.insert(before.id, ended, &output)
     if !before.options.isOwnPart || !version.follows(.clusterCountsWholeRuns) {
       outcomes.add(ended.state, at: time, job: .none, &output)
     }
     if !before.options.isOwnPart {
-      jobs.addStatistics(before.id, ended, to: before.job, at: version, &output)
+      let keepsFailing = before.isOfBackfill && leavesFailedRuns(before)
+      jobs.addStatistics(
+        before.id, ended, to: before.job, at: version, keepsFailing: keepsFailing, &output)
       // The check sets the timer for reporting a job that keeps skipping its work.
       if SkippedWork.isReported(by: ended),
         jobs[job: before.job].counts.statistics.skipped.count == 1

@@ -69,12 +69,17 @@ extension StateMachine {
             let separate = found.count > 1 ? found[1].first?.value : nil
             var source = RequeueSource(id, creation, separate: separate, version: version)
             if ended.flow != nil { source.archive = found.last?.first?.value ?? [] }
-            return .answer(
-              RequeueCandidate(
-                source: source, state: ended.state,
-                jobVersion: ended.context?.version ?? creation.version,
-                before: before ?? .none
-              ).encoded())
+            let answer = RequeueCandidate(
+              source: source, state: ended.state,
+              jobVersion: ended.context?.version ?? creation.version, before: before ?? .none
+            ).encoded()
+            guard let successor = source.successorRead else { return .answer(answer) }
+            return .read(
+              [successor],
+              QueryRun { found in
+                let newer = found[0].first.flatMap { Keys.secondID($0.key) }
+                return newer.map { .refused(.superseded(id, by: $0)) } ?? .answer(answer)
+              })
           })
       })
   }
@@ -119,7 +124,10 @@ enum ExecutionReads {
   }
 
   static func ended(_ id: RecordID) -> [StoreRead] {
-    [.get(Keys.key(.finished, id)), attempts(id), .get(Keys.key(.requeued, id))]
+    [
+      .get(Keys.key(.finished, id)), attempts(id), .get(Keys.key(.requeued, id)),
+      .get(Keys.key(.deadLetter, id)),
+    ]
   }
 
   static func finished(
@@ -142,7 +150,7 @@ enum ExecutionReads {
     var attempts = found.count > 1 ? attempts(found[1]) : []
     if ended.last.number > 0 { attempts.append(Rendering.attempt(ended.last)) }
     let requeued = found.count > 2 ? found[2].first.flatMap { RequeueLink.decode($0.value) } : nil
-    let known = attempts
+    let (known, isDeadLetter) = (attempts, found.count > 3 && !found[3].isEmpty)
     return .read(
       [
         .get(Keys.key(.creation, ended.job.rawValue, id.rawValue)), .get(Keys.key(.payload, id)),
@@ -166,7 +174,7 @@ enum ExecutionReads {
         if let rename = renamed.latest[ended.job] { execution.job = rename.new }
         if ended.result == nil, let result = found[2].first { execution.result = result.value }
         if !withPayload { execution.result = [] }
-        execution.attempts = known
+        (execution.attempts, execution.deadLetter) = (known, isDeadLetter)
         execution.requeuedAs = requeued?.text ?? ""
         guard withPayload, let owner else { return .answer(execution.encoded()) }
         return .read(

@@ -29,6 +29,7 @@ extension StateMachine {
         throw .moduleDisabled(job: jobs[job: job].name, module: moduleName(of: job))
       }
       guard !jobs[job: job].isDeleting else { throw .jobOfExecutionDeleted(source.execution) }
+      try checkNotSuperseded(source)
       kept.append(try keptVersion(at: index, of: command, job: job, for: principal))
       guard (1...9).contains(source.priority) else {
         throw .outOfRange("priority", value: Int64(source.priority), minimum: 1, maximum: 9)
@@ -47,6 +48,7 @@ extension StateMachine {
           of: source, as: &new, kept: kept[index]?.definition, after: latest[source.execution],
           command)
       }
+      if !source.onlyHosts.isEmpty { leaveOutOtherHosts(of: source, in: &new) }
       planned.append(new)
     }
     guard version.follows(.requeueKeepsKey) else {
@@ -73,6 +75,20 @@ extension StateMachine {
       if let cause = source.cause { addRequeue(slot, toSchedule: cause.schedule, &output) }
     }
     return (created, plans)
+  }
+
+  /// Keeps the failures of the hosts that a requeue does not name, so the new run fails again for them.
+  private func leaveOutOtherHosts(of source: RequeueSource, in new: inout NewExecution) {
+    let earlier = archivedFlow(of: source).plan
+    guard earlier.first?.kind == .hosts, new.options.flow?.plan.map(\.name) == earlier.map(\.name),
+      var plan = new.options.flow?.plan
+    else { return }
+    for (index, var host) in earlier.enumerated()
+    where host.isFailure && !source.onlyHosts.contains(host.name) {
+      (host.isKept, host.wave) = (true, 0)
+      plan[index] = host
+    }
+    new.options.flow?.plan = plan
   }
 
   /// Creates the execution, and links the original to it.

@@ -111,6 +111,8 @@ struct FlowMember: Sendable, Hashable {
   var hasFailed: Bool { status == .ended && state != .completed }
   /// Whether the member has failed and was not allowed to.
   var isFailure: Bool { hasFailed && (!rule.allowsFailure || isRejected || hasFailedCleanup) }
+  /// Whether this host failed in an earlier run, and the requeue has named only other hosts.
+  var isLeftOut: Bool { kind == .hosts && isKept && isFailure }
   var hasSucceeded: Bool { status == .ended && !isFailure }
   /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
   var isDone: Bool { hasSucceeded && state != .cancelled }

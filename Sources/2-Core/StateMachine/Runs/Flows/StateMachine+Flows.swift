@@ -50,7 +50,7 @@ extension StateMachine {
     }
     guard isRunning else { return }
     noteChange(below: id, &output)
-    let failures = flows[id]?.members.count(where: \.isFailure) ?? 0
+    let failures = flows[id]?.members.count { $0.isFailure && !$0.isLeftOut } ?? 0
     let isStopped = flows[id]?.progress.stop != nil
     if !isStopped, let deadline = stepDeadline(of: id, source) {
       guard time < deadline else {

@@ -41,9 +41,11 @@ extension StateMachine {
     -> [FlowMember]
   {
     let before = Dictionary(earlier.map { (Bytes($0.name.utf8), $0) }) { first, _ in first }
-    let kept = earlier.filter(\.hasCompleted).map(\.repeated)
+    let kept = earlier.filter(\.hasCompleted).map(\.repeated) + earlier.filter(\.isLeftOut)
     let known = matchingHosts(search, target)
-    var hosts = known.values.filter { before[$0.name]?.hasCompleted != true }
+    var hosts = known.values.filter {
+      before[$0.name].map { $0.hasCompleted || $0.isLeftOut } != true
+    }
     if target.mode == .count, !earlier.resumesHosts {
       let wanted = max(0, Int(target.count) - kept.count)
       guard hosts.count >= wanted else { return [] }
@@ -60,7 +62,7 @@ extension StateMachine {
     } else if !earlier.isEmpty {
       // A requeue keeps all unfinished hosts, so that it cannot report success for a host that the
       // cluster has merely forgotten.
-      hosts = before.filter { !$0.value.hasCompleted }.map {
+      hosts = before.filter { !$0.value.hasCompleted && !$0.value.isLeftOut }.map {
         known[$0.key] ?? TargetHost(name: $0.key)
       }
     }

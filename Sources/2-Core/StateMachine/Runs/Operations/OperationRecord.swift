@@ -39,6 +39,9 @@ public struct OperationRecord: Hashable, Sendable {
   public internal(set) var error: Refusal?
   public private(set) var itemErrors: [ItemError] = []
   var cancelledBy = ""
+  /// Nil unless this is a backfill that began under machine version 12 or later. An earlier one counts
+  /// each run as done when it creates it.
+  var runs: BackfillRuns?
 
   private static let maxItemErrors = 10
 
@@ -53,6 +56,11 @@ public struct OperationRecord: Hashable, Sendable {
   }
 
   var handled: UInt64 { done + failed + skipped }
+  /// The number of items that have been handled, or whose runs are live.
+  var reached: UInt64 { handled + (runs?.live ?? 0) }
+
+  /// Counts the items that were counted but not found again as skipped. They have changed meanwhile.
+  mutating func skipRest() { skipped += tally.count - min(tally.count, reached) }
 
   mutating func fail(_ execution: RecordID, _ refusal: Refusal) {
     failed += 1
@@ -84,6 +92,7 @@ public struct OperationRecord: Hashable, Sendable {
       record.id(item.execution)
       item.refusal.write(to: &record)
     }
+    runs?.write(to: &record)
     return record.bytes
   }
 
@@ -114,6 +123,7 @@ public struct OperationRecord: Hashable, Sendable {
       guard let refusal = Refusal(from: &record) else { return nil }
       itemErrors.append(ItemError(execution: execution, refusal: refusal))
     }
+    if !record.isAtEnd { runs = BackfillRuns(from: &record) }
     if record.isDamaged { return nil }
   }
 }

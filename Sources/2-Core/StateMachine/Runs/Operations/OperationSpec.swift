@@ -63,9 +63,12 @@ public struct OperationSpec: Hashable, Sendable {
     /// Whether the backfill runs the scheduled times that calendars and windows exclude, instead of
     /// the others.
     public var runsExcluded = false
+    /// Whether the backfill starts no more runs after one has ended without completing.
+    public var stopsOnFailure = false
 
-    /// The bit for `runsExcluded` in the stored byte of `overlap`.
+    /// The bits for `runsExcluded` and `stopsOnFailure` in the stored byte of `overlap`.
     fileprivate static let excludedMark: UInt8 = 0x80
+    fileprivate static let stopMark: UInt8 = 0x40
 
     public init() {}
   }
@@ -82,10 +85,12 @@ public struct OperationSpec: Hashable, Sendable {
   var spacing: TimeSpan { events?.spacing ?? backfill.spacing }
 
   /// Throws if the filter cannot be parsed.
-  public func checkFilter() throws(Failure) { _ = try selection(.all) }
+  public func checkFilter() throws(Failure) {
+    _ = try selection(.all, at: StateMachine.newestVersion)
+  }
 
   /// Returns the filter for the executions that the operation acts on.
-  func selection(_ visibility: Visibility) throws(Failure) -> ExecutionFilter {
+  func selection(_ visibility: Visibility, at version: UInt32) throws(Failure) -> ExecutionFilter {
     var selection = ExecutionFilter(
       try Filter(parsing: filter, fields: ExecutionField.all), visibility)
     switch kind {
@@ -105,6 +110,9 @@ public struct OperationSpec: Hashable, Sendable {
       (selection.requiresFailure, selection.onlyRequeueable) = (failedOnly, true)
       // Repeating the request with the same filter must not run the same work again.
       selection.excludesRequeued = true
+      if version.follows(.requeuesSingleHosts) {
+        selection.fleetHosts = selection.alternatives(.host).joined().map(\.text)
+      }
     case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }
     }
     return selection
@@ -123,7 +131,9 @@ public struct OperationSpec: Hashable, Sendable {
     record.id(backfill.schedule)
     record.time(backfill.start)
     record.time(backfill.end)
-    record.byte(backfill.overlap.rawValue | (backfill.runsExcluded ? Backfill.excludedMark : 0))
+    record.byte(
+      backfill.overlap.rawValue | (backfill.runsExcluded ? Backfill.excludedMark : 0)
+        | (backfill.stopsOnFailure ? Backfill.stopMark : 0))
     record.duration(backfill.spacing)
     events?.write(to: &record)
   }
@@ -144,7 +154,9 @@ public struct OperationSpec: Hashable, Sendable {
     backfill.end = record.time()
     let marked = record.byte()
     backfill.runsExcluded = marked & Backfill.excludedMark != 0
-    if let overlap = OverlapPolicy(rawValue: marked & ~Backfill.excludedMark) {
+    backfill.stopsOnFailure = marked & Backfill.stopMark != 0
+    if let overlap = OverlapPolicy(rawValue: marked & ~(Backfill.excludedMark | Backfill.stopMark))
+    {
       backfill.overlap = overlap
     } else {
       record.fail()

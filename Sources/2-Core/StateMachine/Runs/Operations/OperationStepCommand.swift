@@ -20,6 +20,8 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// Used instead of `executions` for a requeue.
   var requeues: [Requeue] = []
   var definitions = KeptDefinitions()
+  /// For a requeue by host, the hosts on which fleet runs run again. From machine version 12 on.
+  var hosts: [String] = []
   /// Used instead of `executions` for events: `events` for a job, and `stubs` for a consumer.
   var events: [EventRecord] = []
   var stubs: [EventStub] = []
@@ -77,12 +79,14 @@ public struct OperationStepCommand: Hashable, Sendable {
     for due in dueTimes { record.time(due) }
     record.number(scheduleVersion)
     record.flag(isFinal)
-    if !events.isEmpty || !stubs.isEmpty || !definitions.isEmpty {
+    let hasTail = !definitions.isEmpty || !hosts.isEmpty
+    if !events.isEmpty || !stubs.isEmpty || hasTail {
       record.events(events)
       record.number(stubs.count)
       for stub in stubs { stub.write(to: &record) }
     }
-    if !definitions.isEmpty { definitions.write(to: &record) }
+    if hasTail { definitions.write(to: &record) }
+    if !hosts.isEmpty { record.texts(hosts) }
     return record.bytes
   }
 
@@ -112,6 +116,7 @@ public struct OperationStepCommand: Hashable, Sendable {
       stubs = (0..<record.items()).map { _ in EventStub(from: &record) }
     }
     if !record.isAtEnd { definitions = KeptDefinitions(from: &record) }
+    if !record.isAtEnd { hosts = record.texts() }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

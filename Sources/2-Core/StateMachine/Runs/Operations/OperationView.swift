@@ -74,7 +74,7 @@ extension Rendering {
       case .cancelled: .cancelled
       }
     // More executions may have started to match since they were counted.
-    message.total = max(record.tally.count, record.handled)
+    message.total = max(record.tally.count, record.reached)
     message.done = record.done
     message.failed = record.failed
     message.skipped = record.skipped
@@ -85,6 +85,7 @@ extension Rendering {
     message.cancelledBy = record.cancelledBy
     message.error = record.error.map { itemError($0, field: "") }
     message.itemErrors = record.itemErrors.map { itemError($0.refusal, field: $0.execution.text) }
+    if let runs = record.runs { fill(&message, record, runs) }
     if record.state != .running {
       message.endTime = record.updated
     } else if record.handled > 0 {
@@ -94,6 +95,29 @@ extension Rendering {
         * Int64(clamping: message.total - record.handled)
     }
     return message
+  }
+
+  private static func fill(
+    _ message: inout Operation, _ record: OperationRecord, _ runs: BackfillRuns
+  ) {
+    message.liveRuns = runs.live
+    message.failedRuns = runs.failed.sorted { $0.due < $1.due }.map {
+      Operation.FailedRun(
+        dueTime: $0.due, execution: $0.execution.text, state: $0.state.name,
+        completedAs: text($0.completedAs))
+    }
+    if record.state == .failed, record.error == nil {
+      message.error = ItemError(code: UInt32(StatusCode.aborted.rawValue), reason: "RUNS_FAILED")
+    }
+    // A range cannot select the scheduled times that are excluded.
+    let backfill = record.spec.backfill
+    guard record.state != .running, record.reached < record.tally.count, !backfill.runsExcluded
+    else { return }
+    // Scheduled times are at least a second apart, and forms accept only whole seconds.
+    let next = record.reached == 0 ? backfill.start : Instant(seconds: record.lastDue.seconds + 1)
+    if next < backfill.end {
+      message.remainingRange = TimeRange(startTime: next, endTime: backfill.end)
+    }
   }
 
   private static func itemError(_ refusal: Refusal, field: String) -> ItemError {

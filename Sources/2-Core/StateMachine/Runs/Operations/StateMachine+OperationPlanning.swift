@@ -6,7 +6,7 @@ public enum OperationWork: Sendable {
   /// A query whose result is an `OperationStepCommand`.
   case query(QueryStep)
   /// The scheduler should compute at most `maximum` scheduled times. The schedule is nil if it no
-  /// longer exists.
+  /// longer exists, or is no longer needed.
   case dueTimes(ScheduleState?, maximum: Int)
 }
 
@@ -24,14 +24,19 @@ extension StateMachine {
   public func nextWork(of operation: OperationRecord, now: Instant) -> OperationWork? {
     // A restored cluster must not repeat work that was done after its backup until an operator has
     // released it.
-    guard heldSince == nil, operation.notBefore <= now else { return nil }
+    guard heldSince == nil else { return nil }
+    // An empty step ends a backfill whose last run has ended.
+    if let runs = operation.runs, runs.isClosed {
+      return runs.live == 0 ? .dueTimes(nil, maximum: 0) : nil
+    }
+    guard operation.notBefore <= now else { return nil }
     if operation.spec.kind == .backfill { return backfillWork(operation.spec.backfill) }
     if let selection = operation.spec.events { return eventWork(of: operation, selection) }
     // A large batch reserves its ids before its executions exist.
     if let batch = batches.first, batch.first < operation.tally.end { return nil }
     do throws(Failure) {
       let visibility = visibility(for: operation.creator, as: .operator)
-      let selection = try operation.spec.selection(visibility)
+      let selection = try operation.spec.selection(visibility, at: version)
       if operation.tally.isComplete { return .query(nextStep(of: operation, selection)) }
       return .query(
         count(selection, after: operation.tally) { tally in
@@ -89,7 +94,7 @@ extension StateMachine {
       let tally = Tally(complete: UInt64(owners.count { visibility.shows(job: $0) }))
       return .answer(StartOperationCommand(spec, tally).encoded())
     }
-    return count(try spec.selection(visibility), after: start.tally) {
+    return count(try spec.selection(visibility, at: version), after: start.tally) {
       .answer(StartOperationCommand(spec, $0).encoded())
     }
   }
@@ -119,12 +124,13 @@ extension StateMachine {
   private func nextStep(of operation: OperationRecord, _ selection: ExecutionFilter) -> QueryStep {
     let ids = operation.tally.ids(after: operation.lastExecution)
     let plan = plan(selection, among: ids, isDescending: false, maximum: StateMachine.maxPerStep)
-    let empty = OperationStepCommand(for: operation)
+    var empty = OperationStepCommand(for: operation)
+    empty.hosts = selection.fleetHosts
     guard operation.spec.kind != .requeue else {
       return plan.begin(
         ExecutionSearch.Goal(
           maximum: StateMachine.maxPerStep, parts: [.state, .creation, .deadLetter]
-        ) { [version, keeps = operation.spec.keepsDefinition] in
+        ) { [version, empty, keeps = operation.spec.keepsDefinition] in
           StateMachine.requeueStep(empty, $0, at: version).then { end in
             guard keeps, version.follows(.requeueKeepsEarlierDefinition),
               case .answer(let step) = end
@@ -141,7 +147,7 @@ extension StateMachine {
       && !selection.namesParts
     let spares = selection.sparesStartedFlows && version.follows(.cancellationSparesFlows)
     return plan.begin(
-      ExecutionSearch.Goal(maximum: maximum) { result in
+      ExecutionSearch.Goal(maximum: maximum) { [empty] result in
         var step = empty
         step.executions = result.matches.map(\.id)
         (step.liveStates, step.cancelsRuns) = (selection.liveStates, cancelsRuns)
@@ -203,13 +209,14 @@ extension StateMachine {
       })
   }
 
-  /// Reads the flow archives of the requeued parents. The step is cut short where the archives get
-  /// too large.
+  /// Reads the flow archives of the requeued parents, and omits the superseded executions. The step is
+  /// cut short where the archives get too large.
   private static func addingArchives(to step: OperationStepCommand) -> QueryStep {
     let reads = step.requeues.map { StoreRead.get(Keys.key(.flowArchive, $0.source.execution)) }
-    return .read(reads[...], perRound: 250) { found in
+    let coalesced = step.requeues.map(\.source).filter { $0.coalescingKey != nil }
+    return .read((reads + coalesced.compactMap(\.successorRead))[...], perRound: 250) { found in
       var (step, bytes) = (step, 0)
-      for (index, records) in found.enumerated() {
+      for (index, records) in found.prefix(reads.count).enumerated() {
         guard let archive = records.first?.value else { continue }
         bytes += archive.count
         if index > 0, bytes > bytesPerStep {
@@ -218,6 +225,9 @@ extension StateMachine {
           break
         }
         step.requeues[index].source.archive = archive
+      }
+      for (source, newer) in zip(coalesced, found.dropFirst(reads.count)) where !newer.isEmpty {
+        step.requeues.removeAll { $0.source.execution == source.execution }
       }
       return .answer(step.encoded())
     }

@@ -11,6 +11,9 @@ extension StateMachine {
     try check(start.spec)
     if start.spec.ids.isEmpty { try checkRoom(forOperationOf: command.principal) }
     var operation = OperationRecord(entry.nextID(), start, creator: command.principal, at: time)
+    if start.spec.kind == .backfill, version.follows(.backfillsReportRuns) {
+      operation.runs = BackfillRuns()
+    }
     announceOperation("operation.started", operation, by: command.principal, &output)
     if !operation.spec.ids.isEmpty {
       operation.tally = Tally(complete: UInt64(operation.spec.ids.count))
@@ -81,10 +84,7 @@ extension StateMachine {
   ) {
     operation.state = state
     operation.updated = time
-    // Items that were counted but not found again have changed in the meantime.
-    if state == .succeeded, operation.handled < operation.tally.count {
-      operation.skipped += operation.tally.count - operation.handled
-    }
+    if state == .succeeded { operation.skipRest() }
     output.leaderEffects.append(.operationEnded(operation.id))
     announceOperation("operation.ended", operation, by: operation.cancelledBy, &output)
   }

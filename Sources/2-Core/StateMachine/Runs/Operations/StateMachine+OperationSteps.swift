@@ -18,12 +18,13 @@ extension StateMachine {
     guard entry.room >= (items + 1) * StateMachine.margin else { throw .entryFull }
     operation.version += 1
     operation.updated = time
-    operation.error = obstacle(at: operation)
+    let isClosed = operation.runs?.isClosed == true
+    operation.error = isClosed ? nil : obstacle(at: operation)
     if operation.error != nil {
       end(&operation, .failed, &output)
     } else if let tally = step.tally {
       operation.tally = tally
-    } else {
+    } else if !isClosed {
       let isWhole =
         switch operation.spec.kind {
         case .backfill: backfill(step, for: &operation, &output)
@@ -32,7 +33,14 @@ extension StateMachine {
         case .cancel, .discard, .purge, .reprioritize: touch(step, for: &operation, &output)
         }
       if isWhole { operation.lastExecution = step.last }
-      if isWhole, step.isFinal { end(&operation, .succeeded, &output) }
+      if isWhole, step.isFinal {
+        operation.skipRest()
+        operation.runs?.isClosed = true
+        if operation.runs == nil { end(&operation, .succeeded, &output) }
+      }
+    }
+    if let runs = operation.runs, runs.isClosed, runs.live == 0 {
+      end(&operation, operation.failed == 0 ? .succeeded : .failed, &output)
     }
     put(operation, &output)
     return .success([])
@@ -146,12 +154,13 @@ extension StateMachine {
         operation.skipped += 1
       } else {
         do throws(Refusal) {
-          let command = RequeueCommand(sources: [item.source], options: options)
+          var command = RequeueCommand(sources: [item.source], options: options)
+          command.sources[0].onlyHosts = step.hosts
           _ = try requeue(command, principal: operation.creator, &output)
           operation.done += 1
         } catch {
           if case .queueFull = error { return wait(&operation, because: error) }
-          operation.fail(id, error)
+          if case .superseded = error { operation.skipped += 1 } else { operation.fail(id, error) }
         }
       }
       operation.lastExecution = id
@@ -182,7 +191,7 @@ extension StateMachine {
           return wait(&operation, because: refusal)
         }
         makeUp(due, of: index, job, for: operation, &output)
-        operation.done += 1
+        if operation.runs == nil { operation.done += 1 } else { operation.runs?.live += 1 }
       } else if backfill.overlap == .skip {
         operation.skipped += 1
       } else {

@@ -12,6 +12,7 @@ struct Candidate: Sendable {
     static let creation = Parts(rawValue: 2)
     static let deadLetter = Parts(rawValue: 4)
     static let requeueLink = Parts(rawValue: 8)
+    static let archive = Parts(rawValue: 16)
   }
 
   /// Keeps a candidate small until its records are read. Most candidates are ruled out before that.
@@ -36,6 +37,9 @@ struct Candidate: Sendable {
   private(set) var approval: ApprovalState.Decision?
   private(set) var isDeadLetter = false
   private(set) var requeuedAs: RecordID?
+  /// The hosts on which a fleet run has failed. It is empty if the run stopped before it had reached
+  /// every host, because such a rollout can only continue as a whole.
+  private(set) var failedHosts: [String] = []
   /// Whether a required record is missing, which means that the execution was deleted during the
   /// search.
   private(set) var isGone = false
@@ -93,7 +97,12 @@ struct Candidate: Sendable {
       keys.append(Keys.key(.finished, id))
     }
     if missing.contains(.creation) { keys.append(Keys.key(.creation, job.rawValue, id.rawValue)) }
-    if missing.contains(.deadLetter) { keys.append(Keys.key(.deadLetter, id)) }
+    // A search needs at least one read for its next round.
+    let mayHaveFailed = state.map { !$0.isTerminal || $0.isFailure } ?? true
+    if missing.contains(.deadLetter), mayHaveFailed || missing == .deadLetter {
+      keys.append(Keys.key(.deadLetter, id))
+    }
+    if missing.contains(.archive) { keys.append(Keys.key(.flowArchive, id)) }
     if missing.contains(.requeueLink) { keys.append(Keys.key(.requeued, id)) }
     return keys
   }
@@ -107,6 +116,11 @@ struct Candidate: Sendable {
       case .creation?: if let new = NewExecutionRecord(job: job, id: id, record.value) { set(new) }
       case .deadLetter?: isDeadLetter = true
       case .requeued?: requeuedAs = RequeueLink.decode(record.value)
+      case .flowArchive?:
+        guard let members = FlowArchive.decode(record.value),
+          members.allSatisfy({ $0.kind == .hosts && $0.status == .ended })
+        else { break }
+        failedHosts = members.filter(\.isFailure).map(\.name)
       default: break
       }
     }

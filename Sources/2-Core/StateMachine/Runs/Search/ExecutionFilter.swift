@@ -4,7 +4,7 @@ import Units
 /// The fields that an execution filter may use.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
-    parent, approval, host, worker, label
+    parent, approval, host, worker, backfill, label
 
   /// The fields in the order of the cases, so that a term's index in this list is the case's raw
   /// value.
@@ -13,14 +13,14 @@ enum ExecutionField: Int, CaseIterable {
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
     .init("end_time", .time), .init("error", .prose), "module", "parent",
     .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "host", "worker",
-    "labels.",
+    "backfill", "labels.",
   ]
 
   /// The records that contain the field's value.
   fileprivate var parts: Candidate.Parts {
     switch self {
     case .state, .createTime, .endTime, .error, .approval, .host, .worker: .state
-    case .job, .queue, .schedule, .parent, .label: .creation
+    case .job, .queue, .schedule, .parent, .backfill, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
     case .module: []
@@ -68,6 +68,8 @@ struct ExecutionFilter: Sendable {
   var excludesOwnParts = false
   /// Excludes one-off commands, and the parts of flows, which only their parent's requeue repeats.
   var onlyRequeueable = false
+  /// The hosts that a requeue names. It selects the fleet runs that have failed on one of them.
+  var fleetHosts: [String] = []
   /// Whether a completed execution matches only if it is a flow with failed parts.
   var requiresFailure = false
   /// The states in which an execution may match.
@@ -141,6 +143,7 @@ struct ExecutionFilter: Sendable {
     if excludesOwnParts || onlyRequeueable || runner != nil { parts.insert(.creation) }
     if requiresFailure { parts.insert(.state) }
     if onlyDeadLetters { parts.insert(.deadLetter) }
+    if !fleetHosts.isEmpty { parts.insert(.archive) }
     if excludesRequeued { parts.insert(.requeueLink) }
     return parts
   }
@@ -204,9 +207,11 @@ struct ExecutionFilter: Sendable {
     guard case .unknown = byState else { return byState }
     // A fleet run counts as the work of a host only if its requeue would touch no other host.
     if onlyRequeueable, field == .host, term.isEquality, execution.state == .failed,
-      let end = execution.ended?.flow?.value, end.lacksOneHost, end.failed + end.away == [term.text]
+      let end = execution.ended?.flow?.value, end.kind == .hosts
     {
-      return .text(term.text)
+      if !fleetHosts.isEmpty, !execution.parts.contains(.archive) { return .unknown }
+      let isLast = end.lacksOneHost && end.failed + end.away == [term.text]
+      if isLast || execution.failedHosts.contains(term.text) { return .text(term.text) }
     }
     let value: Filter.Value? =
       switch field {
@@ -230,6 +235,7 @@ struct ExecutionFilter: Sendable {
       case .worker: execution.runner.map { .text($0.worker) }
       case .parent:
         execution.creation.map { .text(Rendering.text($0.options.flow?.parent ?? .none)) }
+      case .backfill: execution.creation.map { .text(Rendering.text($0.ownBackfill)) }
       case .label: execution.creation.map { label(term, in: $0.labels) }
       }
     return value ?? .unknown

@@ -54,6 +54,7 @@ struct ExecutionList: Sendable {
         &message, live.execution, queue: live.queue, version: live.version, at: time)
     }
     if let ended = execution.ended { Rendering.fill(&message, ended) }
+    message.deadLetter = execution.ended != nil && execution.isDeadLetter
     message.requeuedAs = execution.requeuedAs?.text ?? ""
     if let rename = visibility.renamed.latest[execution.job] { message.job = rename.new }
     if visibility.isLimited || !visibility.renamed.latest.isEmpty {

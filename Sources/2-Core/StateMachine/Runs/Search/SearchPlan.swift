@@ -101,7 +101,17 @@ extension StateMachine {
     _ filter: ExecutionFilter, among ids: Range<UInt64>, isDescending: Bool, maximum: Int
   ) -> SearchPlan {
     // Exclude executions that are created while the search runs.
-    let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
+    var (ids, filter) = (
+      ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue), filter
+    )
+    // The runs of a backfill are newer than its operation, and belong to the job of its schedule.
+    if let terms = filter.alternatives(.backfill).first, terms.count == 1,
+      let backfill = RecordID(text: terms[0].text)
+    {
+      ids = ids.clamped(to: backfill.rawValue..<UInt64.max)
+      let schedule = operations[backfill].flatMap { schedules.index(of: $0.spec.backfill.schedule) }
+      filter.job = filter.job ?? schedule.map { schedules[$0].job }
+    }
     var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
     plan.rewinds = clock.rewinds
     plan.indexedSince = version.follows(.executionIndex) ? searchIndex.since : RecordID(.max)

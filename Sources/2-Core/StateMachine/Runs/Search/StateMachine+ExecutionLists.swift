@@ -41,7 +41,7 @@ extension StateMachine {
       page.after == 0
       ? 0..<UInt64.max
       : page.isDescending ? 0..<page.after : min(page.after, .max - 1) + 1..<UInt64.max
-    let parts: Candidate.Parts = [.state, .creation, .requeueLink]
+    let parts: Candidate.Parts = [.state, .creation, .deadLetter, .requeueLink]
     let goal = ExecutionSearch.Goal(maximum: page.size, parts: parts) { [list] in list.finish($0) }
     return plan(filter, among: ids, isDescending: page.isDescending, maximum: page.size).begin(goal)
   }

@@ -72,10 +72,15 @@ extension Execution {
     return HTML(facts.map { label, value -> HTML in "\(label): \(value ?? "")" }, separator: "<br>")
   }
 
+  /// The scheduled time, if a backfill has led to the execution.
+  var backfilledTime: HTML? {
+    due.flatMap { $0.backfill.isEmpty ? nil : "backfill of \(HTML.time($0.dueTime))" }
+  }
+
   /// A phrase that says what started the execution.
   var source: HTML {
     // A rerun keeps the scheduled time of the run that it repeats.
-    if let due, origin != .requeue {
+    if let due, !due.schedule.isEmpty, origin != .requeue {
       return "Started by schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))"
     }
     switch origin {

@@ -89,7 +89,8 @@ enum ExecutionsPage {
     _ executions: [Execution], within filter: String = "", at page: Link = .executions,
     showsJob: Bool = true, changes: Table.Changes = .shown, _ context: RequestContext
   ) -> Table {
-    let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Details"
+    let title =
+      executions.allSatisfy { $0.why.isEmpty && $0.backfilledTime == nil } ? "Labels" : "Details"
     var columns: [Table.Column] = [
       "State", "Execution", .init(title, .wide), .init("Attempts", .minor),
       .init("Worker", .minor),
@@ -109,7 +110,11 @@ enum ExecutionsPage {
       let more = execution.labels.count > 3 ? HTML.muted("+\(execution.labels.count - 3)") : ""
       var cells: [HTML] = [
         execution.badge, .execution(execution.id),
-        HTML([.line(execution.why, .muted(execution.indexInFlow)), labels, more], separator: " "),
+        HTML(
+          [
+            .line(execution.backfilledTime, execution.why, .muted(execution.indexInFlow)), labels,
+            more,
+          ], separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
         .exactTime(execution.createTime), .duration(execution.age(at: context.now)),
       ]

@@ -56,7 +56,8 @@ enum OperationPages {
         .heading(
           .title("Operation", .operations, id: operation.id),
           about: purpose(operation),
-          actions: isRunning ? [context.post("Stop", .operation(operation.id) / "stop")] : []),
+          actions: (isRunning ? [context.post("Stop", .operation(operation.id) / "stop")] : [])
+            + backfillActions(operation, context)),
         verdict, .warnings(errors),
         .facts([
           ("Consumer", .link(consumer, .consumer(consumer))),
@@ -66,6 +67,12 @@ enum OperationPages {
               ? .code(filter)
               : filter.isEmpty ? "" : .link(markup: .code(filter), .executions(where: filter))
           ),
+          (
+            "Runs",
+            operation.kind == .backfill
+              ? .link("View all", .executions(where: operation.runsFilter)) : nil
+          ),
+          ("Unfinished", operation.liveRuns == 0 ? nil : .text(operation.liveRuns.grouped)),
           ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
           ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
           (
@@ -75,7 +82,41 @@ enum OperationPages {
           ("Started", "\(HTML.time(operation.createTime)) by \(HTML.person(operation.creator))"),
           ("Finished", .time(operation.endTime)), ("Stopped by", .person(operation.cancelledBy)),
         ]),
+        failedRuns(of: operation),
       ])
+  }
+
+  private static func backfillActions(_ backfill: Operation, _ context: RequestContext) -> [HTML] {
+    var actions: [HTML] = []
+    if backfill.kind == .backfill,
+      backfill.failed > backfill.failedRuns.count(where: { $0.completedAs != "" })
+    {
+      let rerun = BulkAction.requeue.link.with("filter", backfill.runsFilter)
+      actions.append(context.button("Run failed runs again…", rerun))
+    }
+    let path = backfill.subject.split(separator: "/").map(String.init)
+    if let range = backfill.remainingRange, path.count == 2 {
+      let form = (Link.schedule(path[0], path[1]) / "backfill")
+        .with("range.start_time", FormValues.text(of: range.startTime))
+        .with("range.end_time", FormValues.text(of: range.endTime))
+        .with("stop_on_failure", backfill.error?.reason == "RUNS_FAILED" ? "true" : "")
+      actions.append(context.button("Resume…", form))
+    }
+    return actions
+  }
+
+  private static func failedRuns(of backfill: Operation) -> HTML {
+    var table = Table("failed-runs", ["State", "Scheduled for", "Execution", "Completed by rerun"])
+    for run in backfill.failedRuns {
+      table.add(
+        run.execution,
+        [
+          Badge.html(Execution.State(protoName: run.state) ?? .failed), .time(run.dueTime),
+          .execution(run.execution),
+          run.completedAs.isEmpty ? "" : .execution(run.completedAs),
+        ])
+    }
+    return table.isEmpty ? "" : table.html
   }
 
   static func stop(_ context: RequestContext) async throws -> Form {
@@ -113,4 +154,9 @@ enum OperationPages {
     let count: HTML = "\(operation.done.grouped) of \(operation.total.grouped)"
     return operation.state == .running ? "\(bar) \(count)" : count
   }
+}
+
+extension Operation {
+  /// The filter for the runs of a backfill.
+  fileprivate var runsFilter: String { FilterText.term("backfill", id) }
 }

@@ -122,6 +122,10 @@ enum ScheduleForms {
       SkipDueTimesRequest(schedule: schedule.id, count: schedule.skipNext, undo: true))
   }
 
+  private static var stopField: Field {
+    Field("stop_on_failure", "Stop at the first failed run", .checkbox)
+  }
+
   static func backfill(_ context: RequestContext) async throws -> Form {
     guard context.input["skip"].isEmpty else { return try await runExcluded(context) }
     let range = [
@@ -130,7 +134,7 @@ enum ScheduleForms {
       Field("range.end_time", "Until (exclusive)", .moment, FormValues.text(of: context.now))
         .required,
     ]
-    var form = form("Backfill", range, context)
+    var form = form("Backfill", range + [stopField], context)
     form.about =
       """
       Runs the job for each scheduled time in a past range, one after the other, whether or not \
@@ -144,7 +148,8 @@ enum ScheduleForms {
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
     form.command = CLICommand("schedule backfill", context.schedulePath).option("from", times[0])
       .option(
-        "until", times[1])
+        "until", times[1]
+      ).flag("stop-on-failure", if: form.values.flag(stopField.name))
     return try await BulkForms.counted(form, "Run", of: "scheduled run", context) {
       values, isDryRun in
       let range = TimeRange(
@@ -153,7 +158,8 @@ enum ScheduleForms {
       return try await context.write(
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(
-          schedule: context.schedulePath, range: range, validateOnly: isDryRun))
+          schedule: context.schedulePath, range: range, validateOnly: isDryRun,
+          stopOnFailure: values.flag(stopField.name)))
     }
   }
 
@@ -161,13 +167,17 @@ enum ScheduleForms {
   /// them again.
   private static func runExcluded(_ context: RequestContext) async throws -> Form {
     let skip = context.input["skip"]
-    var form = form("Backfill", [.hidden("skip", skip)], context)
+    var form = form("Backfill", [.hidden("skip", skip), stopField], context)
     form.about = "Runs the job for each scheduled time that was skipped, one after the other."
     form.command = CLICommand("schedule backfill", context.schedulePath).option("skip", skip)
-    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) { _, isDryRun in
+      .flag("stop-on-failure", if: form.values.flag(stopField.name))
+    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) {
+      values, isDryRun in
       try await context.write(
         Methods.ScheduleService.backfillSchedule,
-        BackfillScheduleRequest(schedule: context.schedulePath, validateOnly: isDryRun, skip: skip))
+        BackfillScheduleRequest(
+          schedule: context.schedulePath, validateOnly: isDryRun, skip: skip,
+          stopOnFailure: values.flag(stopField.name)))
     }
   }
 

@@ -13,6 +13,7 @@ struct ExecutionList: WatchableCommand {
         clusterctl execution list --state pending
         clusterctl execution list --job report --state failed --since 24h
         clusterctl execution list --host db1
+        clusterctl execution list --backfill 0000000D80001 --failed
         clusterctl execution list --state failed,timeout --error 'disk quota' --until yesterday
       """, aliases: ["ls"])
 
@@ -70,7 +71,7 @@ struct ExecutionList: WatchableCommand {
       throw problem.showing(filter: request.filter)
     }
     Printer(format: cluster.output).list(search.found, names: \.id) {
-      ExecutionText.table($0, wide: $1)
+      ExecutionText.table($0, wide: $1, ofBackfill: selection.backfill != nil)
     }
     if let problem = search.problem(now: now) { throw problem }
     if !search.token.isEmpty {

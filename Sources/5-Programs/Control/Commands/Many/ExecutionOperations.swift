@@ -197,7 +197,7 @@ struct ExecutionRequeue: ClusterCommand {
     }
     if !targets.flags.host.isEmpty {
       Terminal.printError(
-        "note: --host skips flows that could run on other hosts; requeue those by ID")
+        "note: --host skips flows of steps, and rollouts that stopped early; requeue those by ID")
     }
     try await options.perform(on: cluster, await omittingCompleted(selection, on: cluster)) {
       "requeue \($0)"

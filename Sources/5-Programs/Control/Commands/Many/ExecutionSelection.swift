@@ -31,6 +31,11 @@ struct ExecutionSelection: ParsableArguments {
     help: ArgumentHelp(
       "Select executions whose error contains this text, ignoring case.", valueName: "text"))
   var error: String?
+  @Option(
+    help: ArgumentHelp(
+      "Select the runs of this backfill operation, and their requeues.", valueName: "id"),
+    completion: Completion.operations)
+  var backfill: String?
   @Flag(
     help:
       "Select dead letters: executions that failed permanently and were not requeued or discarded.")
@@ -52,7 +57,7 @@ struct ExecutionSelection: ParsableArguments {
   /// Whether no flag is given.
   var isEmpty: Bool {
     job.isEmpty && state.isEmpty && label.isEmpty && host.isEmpty && worker.isEmpty && !deadLetters
-      && [queue, error, since, until, filter].allSatisfy { $0 == nil }
+      && [queue, error, since, until, filter, backfill].allSatisfy { $0 == nil }
   }
 
   /// The selected jobs. A list ignores an empty `--job`.
@@ -109,6 +114,15 @@ struct ExecutionSelection: ParsableArguments {
           "--\(field) is empty", hint: "give it a value, or omit the flag", status: .usage)
       }
       if !names.isEmpty { terms.append(FilterText.any(field, names)) }
+    }
+    if let backfill {
+      guard let id = RecordID(text: backfill) else {
+        throw Problem(
+          "--backfill: invalid operation ID '\(backfill)'",
+          hint: "use the 13-character ID from 'clusterctl operation list --kind backfill'",
+          status: .usage)
+      }
+      terms.append(FilterText.term("backfill", id.text))
     }
     terms += try labelTerms()
     if error == "*" {

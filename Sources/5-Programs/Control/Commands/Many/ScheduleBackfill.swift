@@ -9,9 +9,12 @@ struct ScheduleBackfill: ClusterCommand {
     discussion: """
       Times are in the schedule's time zone, unless they have Z or an offset.
 
+      The command waits for the runs. If any do not complete, it names them and exits with status 1.
+
       Examples:
         clusterctl schedule backfill nightly --from 2027-03-01 --until 2027-03-08
         clusterctl schedule backfill report/hourly --from 7d --overlap allow --rate 10/m --yes
+        clusterctl schedule backfill nightly --from 30d --stop-on-failure
         clusterctl schedule backfill nightly --skip 0000000AK0001-3
       """)
 
@@ -38,6 +41,8 @@ struct ScheduleBackfill: ClusterCommand {
       """, valueName: "policy"), completion: .list(["buffer-all", "allow", "skip"]))
   var overlap = "buffer-all"
   @Option(help: "The maximum rate of runs, such as 10/s or 100/5m.") var rate: String?
+  @Flag(help: "Start no more runs after one has ended without completing.") var stopOnFailure =
+    false
   @OptionGroup var options: OperationOptions
 
   func run(on cluster: Cluster) async throws {
@@ -57,7 +62,7 @@ struct ScheduleBackfill: ClusterCommand {
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(
           schedule: stored.id, range: range, overlap: policy, rate: limit,
-          validateOnly: validateOnly, skip: skip ?? ""))
+          validateOnly: validateOnly, skip: skip ?? "", stopOnFailure: stopOnFailure))
     }
   }
 

@@ -1,0 +1,87 @@
+import Messages
+import Units
+
+/// The runs that a backfill has started. The operation's `done` and `failed` count the ended ones.
+struct BackfillRuns: Hashable, Sendable {
+  struct FailedRun: Hashable, Sendable {
+    let due: Instant
+    let execution: RecordID
+    let state: ExecutionState
+    /// The requeue that has completed the run, if any.
+    var completedAs = RecordID.none
+  }
+
+  static let maxListed = 100
+
+  var live: UInt64 = 0
+  /// Whether the backfill starts no more runs, and only waits for the live ones.
+  var isClosed = false
+  /// The first runs that ended without completing.
+  var failed: [FailedRun] = []
+}
+
+extension BackfillRuns {
+  func write(to record: inout RecordWriter) {
+    record.number(live)
+    record.flag(isClosed)
+    record.number(failed.count)
+    for run in failed {
+      record.time(run.due)
+      record.id(run.execution)
+      record.byte(run.state.rawValue)
+      record.id(run.completedAs)
+    }
+  }
+
+  init(from record: inout RecordReader) {
+    self.init(live: record.number(), isClosed: record.flag())
+    failed = (0..<record.items()).map { _ in
+      FailedRun(
+        due: record.time(), execution: record.id(), state: record.value(), completedAs: record.id())
+    }
+  }
+}
+
+extension StateMachine {
+  /// Counts the end of a backfill's run, even if the operation has ended, or notes a successful requeue.
+  /// The operation keeps its version, so that runs that end quickly cannot invalidate every step.
+  @inline(never)
+  mutating func noteBackfilled(
+    _ run: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
+  ) {
+    guard let time = run.carriedTime, var operation = operations[time.backfill],
+      var runs = operation.runs
+    else { return }
+    if !run.role.isBackfill {
+      guard state == .completed, let index = runs.failed.firstIndex(where: { $0.due == time.due })
+      else { return }
+      runs.failed[index].completedAs = run.id
+    } else if state == .completed {
+      runs.live -= 1
+      operation.done += 1
+    } else {
+      runs.live -= 1
+      operation.failed += 1
+      if runs.failed.count < BackfillRuns.maxListed {
+        runs.failed.append(BackfillRuns.FailedRun(due: time.due, execution: run.id, state: state))
+      }
+      let pauses = schedules.index(of: run.schedule).map { schedules[$0].options.pausesOnFailure }
+      if operation.spec.backfill.stopsOnFailure || pauses == true { runs.isClosed = true }
+    }
+    operation.runs = runs
+    if operation.state == .running { operation.updated = self.time }
+    put(operation, &output)
+  }
+
+  /// Returns whether a job stays failing although this run has completed, because other runs of the same
+  /// backfill have failed and no requeue has completed them.
+  @inline(never)
+  func leavesFailedRuns(_ run: LiveExecution) -> Bool {
+    guard jobs[job: run.job].counts.statistics.failingSince != nil,
+      let operation = run.carriedTime.flatMap({ operations[$0.backfill] }),
+      let runs = operation.runs
+    else { return false }
+    return operation.failed > runs.failed.count
+      || runs.failed.contains { $0.state.isFailure && $0.completedAs == .none }
+  }
+}
