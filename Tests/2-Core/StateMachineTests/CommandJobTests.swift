@@ -41,6 +41,23 @@ import Units
     #expect(node.finished(id)?.state == .failed)
   }
 
+  private static let scripts: [(String, Bool, Change)] = [
+    ("a\nb", true, { _ in }), ("# a\n\nb", true, { $0.shell = "/usr/bin/bash" }),
+    ("a\nb", true, { $0.launcher = "ssh" }),
+    ("a\nb", true, { ($0.edition, $0.stopOnError) = (nil, true) }),
+    ("a\nb", false, { $0.edition = nil }), ("a\nb", false, { $0.stopOnError = false }),
+    ("\na; b\n \t\n", false, { _ in }), ("#!/bin/sh\na\nb", false, { _ in }),
+    ("a\nb", false, { $0.shell = "/usr/bin/fish" }), ("a\nb", false, { $0.launcher = "http" }),
+  ]
+
+  @Test(arguments: scripts)
+  func onlySeveralLinesForAPOSIXShellStopOnError(command: String, stops: Bool, change: Change) {
+    var (job, lease) = (Job(steps: [FlowStep(name: "s", command: command)], edition: 2027), Lease())
+    change(&job)
+    lease.describeProcess(of: job.running(step: "s"))
+    #expect(lease.launch?.command == (stops ? "set -e; " : "") + command)
+  }
+
   @Test func commandAndHandlerReplaceEachOther() throws {
     var node = SingleNode()
     #expect(

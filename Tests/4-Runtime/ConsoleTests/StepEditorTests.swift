@@ -18,6 +18,11 @@ import Units
     copy.environment = [Label("DB_PASSWORD", "hunter2"), Label("TEXT", " two\nlines")]
     copy.launcherOptions = [Label("host", "db1")]
     copy.secrets = [SecretReference(name: "a", delivery: .file("A")), SecretReference(name: "b")]
+    (list.shareWorkspace, list.retryScope, copy.spread, copy.repeatOnChange) = (
+      false, .flow, true, false
+    )
+    copy.inputs = [Label("list", "outputs.list.rows"), Label("file", "item")]
+    clean.forEach = "/outputs/list/files"
     return [list, copy, clean]
   }()
 
@@ -75,7 +80,8 @@ import Units
     (wanted[0].name, wanted[0].job) = ("find", "list")
     (wanted[1].needs, wanted[1].forEach) = (["find"], "/results/find/files")
     wanted[1].condition.replace("outputs.list", with: "outputs.find")
-    wanted[2].undoes = ["find", "copy"]
+    wanted[1].inputs[0].value = "outputs.find.rows"
+    (wanted[2].undoes, wanted[2].forEach) = (["find", "copy"], "/outputs/find/files")
     wanted.swapAt(0, 1)
     #expect(try save(["steps[0].name": "find"], button: "down 0") == wanted)
   }
@@ -96,6 +102,35 @@ import Units
     input.set(Form.previewName, button)
     let cards = [StepCard](text: StepInput.gathering(input)["steps"])
     #expect(cards.map { "\($0[.name]):\($0[.needs])" }.joined(separator: " ") == after)
+  }
+
+  @Test func newSettingsOfAStepAreSaved() throws {
+    var wanted = Self.stored
+    (wanted[1].spread, wanted[1].inputs) = (nil, [Label("a", "params.b")])
+    (wanted[2].undoes, wanted[2].undoesAll, wanted[2].retryScope) = ([], true, .commands)
+    let typed = [
+      "steps[1].spread": "", "steps[1].inputs": "a = params.b\r\n", "steps[2].undoes": "all",
+      "steps[2].retry_scope": FlowStep.RetryScope.commands.word,
+    ]
+    #expect(try save(typed) == wanted)
+  }
+
+  @Test func rerunFormNamesStepsWithoutHostsAndFailuresWithThem() {
+    let failed = ["1", "2", "3", "4"].map { Execution(id: $0, state: .failed) }
+    let nodes = [
+      FlowNode(execution: failed[0], depth: 1, host: "web1"),
+      FlowNode(execution: Execution(id: "5", state: .completed), depth: 2, step: "find"),
+      FlowNode(execution: failed[1], depth: 2, step: "each"),
+      FlowNode(execution: failed[2], depth: 3, itemNumber: 2, label: "b.png"),
+      FlowNode(execution: failed[3], depth: 1, host: "web2"), FlowNode(depth: 2, step: "find"),
+    ]
+    var input = Parameters()
+    for id in ["1", "3"] { input.set(StepChoices.doneField(id), "true") }
+    let choices = StepChoices(nodes, input)
+    let values = FormValues(fields: choices.fields, input: input, isPosted: false)
+    #expect(choices.done(in: values) == ["web1/each/#2"])
+    guard case .choice(let steps) = choices.fields[0].kind else { return #expect(Bool(false)) }
+    #expect(steps.map(\.value) == ["", "find", "each"])
   }
 
   @Test func gridShowsTheFailedHostOrElseTheSlowest() {

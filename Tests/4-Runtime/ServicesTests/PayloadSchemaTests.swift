@@ -208,12 +208,65 @@ import Units
       return PayloadSchema(job: name, source: Bytes(text.utf8))
     }
     let direct = PayloadRule(schema: declaring("env"), steps: [FlowStep(name: "s")], flows: [nil])
-    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", inherited: [name])
-    #expect((PayloadRule.finalRefusal(of: [(direct, payload)]) == nil) == isValid)
+    var nested = direct
+    (nested.steps, nested.flows) = (direct.steps + direct.steps, [nil, nil])
+    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", isOwn: true, inherited: [name])
+    #expect((PayloadRule.finalRefusal(of: [(nested, payload)]) == nil) == isValid)
     var fanOut = direct
     (fanOut.steps[0].forEach, fanOut.flows) = ("/payload/list", [declaring(name)])
     let run = Payload(bytes: Bytes(#"{"env":"prod","list":[\#(own)]}"#.utf8), contentType: "")
     #expect((PayloadRule.finalRefusal(of: [(fanOut, run)]) == nil) == isValid)
+  }
+
+  /// The job `use` requires the parameter `env`. Each row has a flow's steps and the payload of a run.
+  @Test(arguments: [
+    (["use"], "{}", false), (["a -- true", "use:a"], "{}", false),
+    (["writer", "use"], "{}", false),
+    (["a -- x >$CARILLON_OUTPUT", "use:a"], "{}", true), (["writer", "use:writer"], "{}", true),
+    (["writer", "use:writer"], #"{"env":1}"#, false), (["writer", "inner:writer"], "{}", true),
+    (["2027", "a -- ./script", "use:a"], "{}", true),
+    (["2027", "a -- ./script", "use"], "{}", false),
+    (["a -- ./script", "use:a input.env=outputs.a.x"], #"{"env":1}"#, true),
+    (["a=use input.env=payload.x", "b=use"], "{}", false),
+    (["use for-each=/payload/l input.env=item"], #"{"l":["a"]}"#, true),
+    (["use for-each=/payload/l input.other=item"], #"{"l":[{"env":"a"}]}"#, false),
+    (["use for-each=/payload/l"], #"{"l":["a"]}"#, false),
+    ([#"use {"a":1}"#], #"{"env":"prod"}"#, true), ([#"use {"a":1}"#], "{}", false),
+    ([#"use {"a":1}"#], #"{"env":1}"#, false), ([#"use {"env":"prod"}"#], #"{"env":1}"#, true),
+  ])
+  func runMayOmitAParameterThatTheFlowFillsLater(steps: [String], payload: String, isValid: Bool)
+    throws
+  {
+    let source = #"{"required":["env"],"properties":{"env":{"type":"string","x-variable":true}}}"#
+    let jobs: [String: PayloadRule.Definition] = [
+      "use": .init(PayloadSchema(job: "use", source: Bytes(source.utf8)), Job()),
+      "inner": .init(nil, Job(steps: [FlowStep(name: "use")])),
+      "writer": .init(nil, Job(command: "x >$CARILLON_OUTPUT")),
+    ]
+    let flow = Job(steps: try steps.map { try FlowStep(parsing: $0) }, edition: UInt32(steps[0]))
+    let run = Payload(bytes: Bytes(payload.utf8), contentType: "")
+    let pairs = PayloadRule.rules(through: .init(nil, flow)) { jobs[$0] }.map { ($0, run) }
+    #expect(!pairs.isEmpty && (PayloadRule.finalRefusal(of: pairs) == nil) == isValid)
+  }
+
+  @Test(
+    arguments: [
+      (["a"], "why", false, nil), (["a"], "", true, nil), (["a"], " ", false, "note"),
+      ([], "why", false, "note"),
+      ([""], "why", false, "done_steps"),
+      (Array(repeating: "a", count: 101), "why", false, "done_steps"),
+      (["a"], String(repeating: "x", count: 1_025), true, "note"),
+    ] as [([String], String, Bool, String?)])
+  func doneStepsRequireANote(steps: [String], note: String, isDryRun: Bool, field: String?) {
+    var request = RequeueExecutionsRequest(
+      selection: Selection(ids: ["1"]), validateOnly: isDryRun, doneSteps: steps, note: note)
+    func refusedField() -> String? {
+      do { try request.checkDoneSteps() } catch { return error.violations.first?.field }
+      return nil
+    }
+    #expect(refusedField() == field)
+    request.selection = Selection(filter: "job = a")
+    #expect(refusedField() == (steps.isEmpty ? "note" : "done_steps"))
   }
 }
 

@@ -119,6 +119,25 @@ class Flows(ConsoleTest):
         self.assertRegex(tree, r"resize +FAILED_ALLOWED .* after find, may fail +b.png: ")
         self.assertRegex(tree, r"\n +a.png +COMPLETED")
 
+    def test_a_failed_step_is_treated_as_done_from_its_page(self):
+        steps = ["--step", "check -- false", "--step", "publish:check -- true"]
+        self.site.ctl("job", "create", "alarm", *steps)
+        self.open("/jobs/alarm")
+        self.press("Run…", "Run")
+        self.page.mouse.move(0, 0)
+        expect(self.control("Run failed parts again…")).to_be_visible()
+        self.press("check", within=self.main.locator(".callout"))
+        self.press("Treat as done…")
+        self.sees("treat as done", within=self.row("continue without it"))
+        self.look("treat-as-done")
+        self.tolerate(400)
+        self.press("Run again")
+        self.sees("a note is required")
+        self.fill({"Note": "false <b>alarm"})
+        self.press("Run again")
+        self.sees("Treated as done", within=self.row("false <b>alarm"))
+        expect(self.main.locator(".verdict")).to_contain_text("Completed")
+
     def test_steps_follow_each_other_and_a_draft_survives(self):
         self.open("/jobs/-/new-flow")
         self.fill({"Name": "bounce"})

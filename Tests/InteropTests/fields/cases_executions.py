@@ -89,6 +89,10 @@ def ended(w, answer):
     return w.finished(answer.get("operation", answer)), listed(w, answer)
 
 
+DONE = Tested(
+    "InteropTests/handlers/test_step_values.py:"
+    "test_a_run_continues_after_a_step_that_is_treated_as_done"
+)
 PLANNED = Tested(
     "InteropTests/fields/test_flow_parts.py:test_a_requeue_runs_the_plan_that_it_listed"
 )
@@ -101,6 +105,8 @@ method(
         "keep_definition": Acts(True, given={"failed_only": outdated}),
         "from_step": PLANNED,
         "fingerprints": PLANNED,
+        "done_steps": DONE,
+        "note": DONE,
         "failed_only": Acts(True),
         "payload": Acts(encoded("[2]")),
         "content_type": Acts("text/plain", given={"payload": encoded("[2]")}),

@@ -206,6 +206,23 @@ class Parameters(NodeCase):
         session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
         self.assertEqual(leases("mail"), 0)
 
+    def test_the_leader_validates_inherited_values_for_an_earlier_worker(self):
+        self.ctl("job", "create", "plain", "--handler", "h", "--queue", "q")
+        flow = {"name": "flow", "event": "m.go", "payloadSchema": SCHEMA, "inheritValues": True}
+        self.ctl(
+            "module",
+            "apply",
+            self.module([], [flow | {"steps": [{"name": "plain", "payload": 1}]}]),
+        )
+        hello = {"name": "own", "handlers": [{"name": "h"}], "capacity": 1, "queues": ["q"]}
+        hello["capabilities"] = {"features": ["launch", "parameters", "outputs"]}
+        session = "/sessions/" + self.api.ok("POST", "/sessions", hello)["welcome"]["session"]
+        for service, count in ("mail", 0), ("db", 1):
+            self.api.ok("POST", "/modules/m/hooks/go", {"service": service})
+            self.assertEqual(
+                len(self.api.ok("POST", f"{session}:lease", {}).get("leases", [])), count
+            )
+
     def test_new_keys_warn_about_waiting_executions(self):
         job = {"name": "keyed", "command": "true"}
         self.ctl("module", "apply", self.module([job]))

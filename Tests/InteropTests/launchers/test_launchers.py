@@ -109,6 +109,12 @@ class Commands:
         run.end("FAILED")
         self.assertRegex(run.log(), r'(?s)unfinished\n.*\[\$\(echo no\) "x\]')
 
+    def test_outputs_of_several_lines_survive_and_a_lone_job_can_write_them(self):
+        write = r"""printf 'v<<E\n a\\n\n\nend 0 clean\nE\n' >>"$CARILLON_OUTPUT" """
+        read = r"""b:a -- [ "$v" = "$(printf ' a\\n\n\nend 0 clean')" ]"""
+        Run("", "--step", f"a -- {write}", "--step", read, *self.via()).end("COMPLETED")
+        Run(write, *self.via()).end("COMPLETED")
+
     def test_parameters_secrets_input_logs_and_the_exit_code_pass_through(self):
         script = f"""#!/bin/sh -e
             printf %s "$host" >{SHARED}/$CARILLON_JOB
