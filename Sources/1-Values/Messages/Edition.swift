@@ -73,6 +73,8 @@ extension Job {
     let hasScript = hasShellLines || steps.contains { running(step: $0.name).hasShellLines }
     job.stopOnError = hasScript ? full.stopOnError : stopOnError
     if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }
+    // In a job file of edition 2027, a target without a mode would select many hosts.
+    if target?.mode == .unspecified { job.target?.mode = .one }
     guard edition == .none else { return job }
     let earlier = job.withEditionDefaults.steps
     for (index, step) in steps.enumerated() {

@@ -27,6 +27,15 @@ import Units
     #expect(try starts(&node) == 0 && node.machine.events.allListeners.isEmpty)
   }
 
+  @Test func rollbackAndAWholeDefinitionRemoveWhatTheyOmit() throws {
+    var node = SingleNode()
+    _ = node.job("a")
+    node.edit("a", "event", "filter") { ($0.event, $0.filter) = ("vm.*", "key = a") }
+    node.send(.applyJobs, ApplyJobsRequest(jobs: [Job(name: "a", handler: "run", event: "vm.*")]))
+    #expect(try starts(&node) == 1)
+    #expect(try node.rollBack(to: 1).isSuccess && starts(&node) == 0)
+  }
+
   /// The command has reserved no records for the executions of the listeners that it creates.
   @Test func listenerBeginsAfterTheCommandThatCreatesIt() {
     var node = SingleNode()

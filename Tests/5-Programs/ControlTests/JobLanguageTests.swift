@@ -129,6 +129,7 @@ import YAML
     "zone: UTC, schedules: [{every: 1h30m}]", "environment: {A: 1.10}, approval: {}",
     "schedules: [{interval: {every: 2, unit: MONTH, anchor_time: 2037-01-05T09:00:00Z}}]",
     "payload_schema: {properties: {a: {type: string, default: 1.10}}}",
+    "edition: 2027, target: {wave: 2}, deduplication: {}", "edition: 2027, target: {count: 2}",
     "event: vm.*, filter: key = a, coalesce: yes, reenter: 1, include_parts: no",
   ])
   func shortFormsAndLooseValues(keys: String) throws {
@@ -159,6 +160,24 @@ import YAML
     let source = try manifest(of: job, isYAML: isYAML)
     let refusal = try #require(ManifestCheck(source.json).refusals.first)
     #expect(source.position(ofField: "manifest" + ManifestCheck.pointer(refusal))?.line == 3)
+  }
+
+  @Test func targetWithoutAModeStaysOnOneHostThroughAnUpgradeAndAnExport() throws {
+    let old = Job(name: "j", target: Target(wave: 2), command: "x")
+    var direct = old
+    direct.edition = 2027
+    #expect(old.upgraded(to: .of2027).target?.mode == .one)
+    for job in [old, direct] {
+      let file = try FileObject(
+        file: "j.json", text: JobSpec.file(of: [StoredJobs().spec(of: job)]))
+      #expect(try JobFile.jobs(in: file).map(\.job.target?.isSpread) == [false])
+    }
+  }
+
+  @Test func upgradeKeepsThePartsOfAListenerThatAnEarlierReleaseDeployed() {
+    let stored = StoredJobs(declared: ["on"], events: ["on": "execution.failed"])
+    let lines = JobUpgrade.lines(for: Job(name: "on", handler: "on.sh"), in: stored)
+    #expect(lines.map { $0.prefix { $0 != ":" } } == ["edition", "includeParts"])
   }
 
   /// A manifest that an earlier release accepted is logged byte for byte, so applying it changes nothing.

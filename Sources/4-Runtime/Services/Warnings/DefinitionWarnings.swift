@@ -20,7 +20,7 @@ struct DefinitionWarnings {
 
   /// A quick test that excludes most jobs.
   static func mayApply(to job: Job) -> Bool {
-    !job.steps.isEmpty || job.hasShellLines
+    !job.steps.isEmpty || job.hasShellLines || !job.event.isEmpty
       || idleKeys(of: job).contains(where: \.isIdle)
   }
 
@@ -243,6 +243,12 @@ struct DefinitionWarnings {
       Finding(
         "cleanupScope", early,
         "the work is not undone if a step outside 'needs' fails: \(scope) to undo it then too"),
+      Finding(
+        "includeParts", flow.includeParts == nil && flow.selectsEventsOfParts ? [FlowStep()] : [],
+        """
+        a run on many hosts starts this listener once more for each host: set includeParts: false to \
+        start it only for the whole run, or true to allow this
+        """),
       Finding(
         "stopOnError", scripts,
         "the command continues after a failed line: set stopOnError: true on the job, or use 'set -e'"

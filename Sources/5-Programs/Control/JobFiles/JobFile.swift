@@ -35,6 +35,20 @@ struct WantedJob {
     if source["approval"]?.json.objectMembers != nil, job.approval ?? Approval() == Approval() {
       job.approval = Approval(by: .operator)
     }
+    // An edition also gives these two keys the meaning that they have always had in a manifest.
+    if job.edition != nil, source["target"] != nil, job.target?.mode ?? .unspecified == .unspecified
+    {
+      var target = job.target ?? Target()
+      target.mode = target.count > 0 ? .count : .all
+      job.target = target
+    }
+    if let empty = source["deduplication"], job.deduplication == nil {
+      if job.edition != nil {
+        job.deduplication = Deduplication(conflict: .keep)
+      } else {
+        Terminal.warn(["\(empty.place): an empty deduplication has no effect; set its conflict"])
+      }
+    }
     for (values, source) in listed { try add(values, source) }
   }
 

@@ -16,6 +16,10 @@ struct JobSpec: Hashable {
   init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
     job = JobSpec.plain(StatedJob.values(of: message))
     job["schedule"] = nil
+    // Unlike the API, a file with an edition reads a missing mode as many hosts.
+    if message.edition ?? 0 != 0, job.keys.contains(where: { $0.isOrIsIn("target") }) {
+      job["target.mode"] = job["target.mode"] ?? .number(UInt64(Target.Mode.one.rawValue))
+    }
     if schedules.contains(where: { $0.name == "default" }) { job["zone"] = nil }
     var blank = Schedule(zone: "UTC", enabled: true, overlap: .skip, catchUp: .latest)
     (blank.bufferLimit, blank.catchUpLimit, blank.contentType) = (1_000, 100, "application/json")

@@ -53,6 +53,8 @@ extension Job {
     where field.since.rawValue.follows(.editions) && field.isSame(self, unset) {
       field.copy(stored, &job)
     }
+    // A client that sends an event also knows the options that belong to it.
+    for field in FieldTable.listening where !event.isEmpty { field.copy(self, &job) }
     // A longer list is rejected later.
     job.steps =
       steps.count > FlowCheck.maxSteps
