@@ -88,8 +88,6 @@ struct JobUpgrade: ClusterCommand {
 
   /// Returns the keys that an upgrade adds, as YAML. A comment says what changes without each.
   static func lines(for job: Job, in stored: StoredJobs) -> [String] {
-    var job = job
-    if job.event.isEmpty { job.event = stored.events[job.name] ?? "" }
     func keys<Message: WireMessage>(_ old: Message, _ new: Message) -> [String] {
       let (old, new) = (FieldValues(of: old), FieldValues(of: new))
       return MessageType(Message.self).fields.compactMap { field in

@@ -9,8 +9,6 @@ struct StoredJobs {
   var declared: Set<String> = []
   /// The event pattern of each listener that a manifest defines.
   var events: [String: String] = [:]
-  /// The event of each listener that a manifest defines, which a job from before release 0.6.0 lacks.
-  var events: [String: String] = [:]
   var settings = Settings()
 
   /// Up to this many jobs are read one by one, instead of listing all.
@@ -50,7 +48,6 @@ struct StoredJobs {
         let module: Module = try await cluster.read(
           Methods.ModuleService.getModule, GetModuleRequest(module: name))
         stored.declared.formUnion(module.handlers.map(\.job) + module.listeners.map(\.job))
-        for listener in module.listeners { stored.events[listener.job] = listener.event }
         for listener in module.listeners { stored.events[listener.job] = listener.event }
       } catch let problem as Problem where problem.status == .missing {
         // A job created by an earlier release may have outlived its module.
