@@ -1,56 +1,45 @@
 import Foundation
 import Messages
+import StateMachine
 import Testing
 import Units
 
 @testable import Services
 
 @Suite struct ManifestWarningTests {
-  @Test func limitThatNoWorkerEnforcesBringsAWarning() throws {
-    let manifest = """
-      {"capabilities": {"jobs": {"handlers": [
-        {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
-        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "concurrencyPerKey": 1,
-         "retries": 1},
-        {"name": "b", "retries": 1, "isolation": "sandbox", "resources": {"network": false}}]},
-       "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
-      """
-    let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
-    #expect(
-      warnings.map { $0.message.components(separatedBy: " has no effect")[0] } == [
-        "'a': resources.network", "'flow': retries", "'on.sh': writable_paths",
-      ])
+  private func warnings(about manifest: String) throws -> [Warning] {
+    let bytes = Bytes(manifest.utf8)
+    let jobs = ParsedManifest(bytes, at: StateMachine.newestVersion).jobs
+    try #require(!jobs.isEmpty)
+    return ModuleDeploys.ignoredKeyWarnings(about: jobs, in: try JSON(parsing: bytes))
   }
 
-  @Test(
-    arguments: [
-      ("fail-parent", false, #""needs":["b"]"#, true),
-      ("fail-parent", true, #""needs":["b"]"#, false),
-      ("continue", false, #""needs":["b"]"#, false),
-      ("continue", true, #""needs":["a","b"]"#, true),
-      ("fail-parent", false, #""needs":["b"],"when":"always""#, false),
-    ] as [(String, Bool, String, Bool)])
-  func aStepThatAFailureStepBlocksCausesAWarning(
-    policy: String, allowsFailure: Bool, last: String, warns: Bool
-  ) throws {
+  @Test func limitThatNoWorkerEnforcesBringsAWarning() throws {
     let manifest = """
-      {"capabilities":{"jobs":{"handlers":[{"name":"f","childPolicy":"\(policy)","steps":[
-      {"name":"a","allowFailure":\(allowsFailure)},{"name":"b","needs":["a"],"when":"failure"},
-      {"name":"c",\(last)}]}]}}}
+      {"name": "m", "capabilities": {"jobs": {"handlers": [
+        {"name": "a", "handler": "a", "resources": {"network": false, "memoryBytes": 1}},
+        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "retries": 3,
+         "placement": {"required": "host = a"}},
+        {"name": "b", "handler": "b", "retries": 1, "isolation": "sandbox",
+         "resources": {"network": false}}]},
+       "events": {"listeners": [{"event": "e", "handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
-    let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
-    #expect(warnings.map { $0.message.contains("step 'c' is skipped") } == (warns ? [true] : []))
+    let warnings = try warnings(about: manifest)
+    #expect(
+      warnings.map { $0.message.components(separatedBy: " has no effect")[0] } == [
+        "'a': resources.network", "'flow': retry.retries", "'on.sh': writable_paths",
+      ])
   }
 
   @Test func eachUnknownOptionOfAShippedLauncherCausesOneWarning() throws {
     let manifest = """
-      {"capabilities": {"jobs": {"handlers": [
+      {"name": "m", "capabilities": {"jobs": {"handlers": [
         {"name": "a", "launcher": "ssh", "launcherOptions": {"prot": "22"}, "steps": [
           {"name": "b", "command": "id", "launcherOptions": {"host": "db1"}},
           {"name": "c", "command": "id", "launcher": "podman", "launcherOptions": {"host": "db1"}},
           {"name": "d", "command": "id", "launcher": "own", "launcherOptions": {"any": "1"}}]}]}}}
       """
-    let warnings = ModuleDeploys.ignoredKeyWarnings(in: try JSON(parsing: Bytes(manifest.utf8)))
+    let warnings = try warnings(about: manifest)
     try #require(warnings.count == 2)
     #expect(warnings[0].message.contains("'ssh' has no option 'prot'"))
     #expect(warnings[1].message.contains("'podman' has no option 'host'"))

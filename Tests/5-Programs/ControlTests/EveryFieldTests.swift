@@ -45,7 +45,7 @@ import Units
   /// The words that remove a job's field, or switch it off.
   private func clearingWords(for leaf: MessageType.Leaf) throws -> [String] {
     let row = try #require(JobOptions.rows.first { $0.path == leaf.path })
-    if leaf.field.kind == .bool { return ["--no-\(row.flag)"] }
+    if leaf.field.kind == .bool, row.clearFlag == nil { return ["--no-\(row.flag)"] }
     return row.clearFlag.map { ["--\($0)"] } ?? ["--\(row.flag)", ""]
   }
 

@@ -44,6 +44,17 @@ import Units
     #expect(parsed.settings.given.paths.count == EveryField.leaves(of: Job.self).count - 1)
   }
 
+  @Test(arguments: [("", "unset-"), ("false", "no-")])
+  func aKeyOfAnEditionHasThreeStates(typed: String, prefix: String) throws {
+    let stored = Job(name: "j", edition: 2027, mayMove: true)
+    let values = posted(stored, ["may_move": typed])
+    #expect(
+      try JobEditor.read(values, into: stored)
+        == Job(name: "j", edition: 2027, mayMove: Bool(typed)))
+    let line = JobEditor.command(CLICommand("job update", "j"), values).text
+    #expect(line == "clusterctl job update j --\(prefix)may-move")
+  }
+
   @Test func everyFieldIsExported() throws {
     for leaf in EveryField.leaves(of: Job.self) where !["name", "schedule"].contains(leaf.path) {
       let text = leaf.field.kind == .duration ? "1m500ms" : EveryField.formSample(for: leaf).text

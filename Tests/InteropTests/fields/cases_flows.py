@@ -12,6 +12,9 @@ ETL = (
     "InteropTests/handlers/test_nightly_etl.py:"
     "test_steps_share_files_and_conditions_skip_empty_days_and_backfills"
 )
+EDITION = Tested(
+    "InteropTests/handlers/test_editions.py:test_the_edition_decides_whether_a_script_stops"
+)
 VALUES = "StateMachineTests/StepValueTests.swift:"
 OWN_SETTINGS = PARTS + "a_step_has_its_own_process_settings"
 ONE = {"mode": "ONE"}

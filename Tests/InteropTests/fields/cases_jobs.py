@@ -21,7 +21,7 @@ from .cases import (
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, ETL, STEPS, TARGET
+from .cases_flows import CHILD_POLICY, EDITION, ETL, STEPS, TARGET
 from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
@@ -176,6 +176,8 @@ JOB = {
     **CHILD_POLICY,
     **STEPS,
     "workspace": Tested(ETL),
+    "edition": EDITION,
+    "stop_on_error": EDITION,
     **dict.fromkeys(
         ["event", "filter", "coalesce", "reenter"],
         Tested(LISTENS + "listenerFollowsEveryChangeOfItsJob"),

@@ -2,7 +2,7 @@
 
 from .api import METHODS, leaves
 from .cases import Acts, Tested, method, under
-from .cases_flows import TARGET
+from .cases_flows import EDITION, TARGET
 
 PLANS = "StateMachineTests/RunPlanTests.swift:"
 PREVIEWS = {
@@ -34,5 +34,6 @@ method(
         **dict.fromkeys(["priority", "placement.required"], LAUNCHED),
         **dict.fromkeys(["timeout", "labels", "validate_only", "placement.preferred"], FLEET),
         **dict.fromkeys(under("target", TARGET), FLEET),
+        "edition": EDITION,
     },
 )

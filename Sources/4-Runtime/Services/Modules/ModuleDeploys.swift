@@ -24,7 +24,7 @@ struct ModuleDeploys {
       manifest = ParsedManifest(request.manifest, at: version)
       json = (try? JSON(parsing: request.manifest)) ?? .null
       jobs = manifest.jobs
-      warnings = ModuleDeploys.ignoredKeyWarnings(in: json)
+      warnings = ModuleDeploys.ignoredKeyWarnings(about: jobs, in: json)
     }
   }
 
@@ -105,69 +105,21 @@ struct ModuleDeploys {
     }
   }
 
-  /// Reads the manifest's JSON, because a decoded message cannot distinguish `"network": false`
-  /// from an absent key.
-  static func ignoredKeyWarnings(in manifest: JSON) -> [Warning] {
+  /// Also reads the manifest's JSON, because a job cannot distinguish a default from an absent key.
+  static func ignoredKeyWarnings(about jobs: [Job], in manifest: JSON) -> [Warning] {
     let capabilities = manifest["capabilities"]
-    var warnings: [Warning] = []
-    for case .array(let items)? in [
+    var items: [JSON] = []
+    for case .array(let list)? in [
       capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],
-    ] {
-      for item in items {
-        var job = Job()
-        (job.command, job.shell) = (item["command"]?.text ?? "", item["shell"]?.text ?? "")
-        job.input = item["input"]?.text ?? ""
-        if case .array(let paths)? = item["writablePaths"] {
-          job.writablePaths = paths.compactMap(\.text)
-        }
-        (job.launcher, job.launcherOptions) = launcher(of: item)
-        if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
-        if case .array(let steps)? = item["steps"] {
-          // The manifest is not validated yet, and ordering its steps takes more than linear time.
-          job.steps = steps.prefix(StateMachine.maxSteps).map(step)
-        }
-        job.target = item["target"].flatMap(target)
-        let name = (item["name"] ?? item["handler"])?.text ?? ""
-        warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
-          .map { $0.prefixed(with: name) }
-        guard job.onlyRunsJobs else { continue }
-        warnings += Job.idleKeysBesideSteps.filter { item[$0] != nil }
-          .map { Job.warning(besideSteps: $0).prefixed(with: name) }
+    ] { items += list }
+    return zip(jobs, items).flatMap { job, item in
+      let stated = ["retries": "retry.retries", "timeout": "timeouts.attempt"].filter {
+        item[$0.key] != nil
       }
+      return job.withoutShownDefaults(except: Array(stated.values))
+        .launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
+        .map { $0.prefixed(with: job.name.isEmpty ? job.handler : job.name) }
     }
-    return warnings
-  }
-
-  /// Reads the values of a manifest's step that decide whether it can run.
-  private static func step(_ json: JSON) -> FlowStep {
-    var step = FlowStep(name: json["name"]?.text ?? "", command: json["command"]?.text ?? "")
-    if case .array(let needs)? = json["needs"] { step.needs = needs.compactMap(\.text) }
-    let kinds: [String: FlowStep.When] = ["failure": .failure, "always": .always]
-    step.when = kinds[json["when"]?.text?.lowercased() ?? ""] ?? .unspecified
-    step.forEach = json["forEach"]?.text ?? ""
-    (step.launcher, step.launcherOptions) = launcher(of: json)
-    return step
-  }
-
-  private static func launcher(of json: JSON) -> (name: String, options: [Label]) {
-    let options = json["launcherOptions"]?.objectMembers ?? []
-    return (json["launcher"]?.text ?? "", options.map { Label($0.key, "") })
-  }
-
-  /// Reads the values of a manifest's target that decide whether its waves have an effect.
-  private static func target(_ json: JSON) -> Target? {
-    guard json != .null else { return nil }
-    func number(_ key: String) -> UInt32 { UInt32(clamping: json[key]?.integer ?? 0) }
-    var target = Target(
-      count: number("count"), wave: number("wave"), stopAfter: number("stopAfter"))
-    let isSingle = json["mode"]?.text?.lowercased() == "one"
-    target.mode = isSingle ? .one : target.count > 0 ? .count : .all
-    target.wavePercent = json["wave"]?.text.flatMap(Target.percent(in:)) ?? number("wavePercent")
-    target.canary = number("canary")
-    target.wavePause =
-      json["wavePause"]?.text.flatMap { TimeSpan(text: $0) }
-      ?? json["wavePause"]?.integer.map { .milliseconds(Int64(UInt32(clamping: $0))) }
-    return target
   }
 
   private typealias Handlers = [(job: String, handler: String)]

@@ -272,7 +272,7 @@ struct DefinitionWarnings {
   private mutating func outputs(of step: FlowStep, depth: Int = 0) -> Set<String> {
     guard let job = job(of: step) else { return CommandNames(step.command).written }
     if let known = knownOutputs[step.jobName] { return known }
-    // The request has not been validated yet, so it may contain a cycle.
+    // A manifest has not been applied yet, so its flows may form a cycle.
     knownOutputs[step.jobName] = []
     var names = CommandNames(job.command).written
     for inner in job.steps where depth < StateMachine.maxFlowDepth {

@@ -79,9 +79,6 @@ extension Job {
       }
   }
 
-  /// Whether the job has steps, and none of them uses the job's settings for workers.
-  var onlyRunsJobs: Bool { !steps.isEmpty && !hasStepCommands }
-
   /// Returns the job without the default retries and timeout, which responses show although nobody
   /// has set them.
   /// - Parameter mask: the fields that a request names, and therefore does set.
@@ -98,7 +95,7 @@ extension Job {
   }
 
   private var stepWarnings: [Warning] {
-    guard onlyRunsJobs else { return [] }
+    guard !steps.isEmpty, !hasStepCommands else { return [] }
     let fields: [(path: String, isSet: Bool)] = [
       ("config", !config.isEmpty), ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
@@ -106,21 +103,12 @@ extension Job {
       ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
       ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
     ]
-    return fields.filter(\.isSet).map { Job.warning(besideSteps: $0.path) }
-  }
-
-  /// The fields that `stepWarnings` checks, under their names in a manifest.
-  static let idleKeysBesideSteps = [
-    "config", "resources", "secrets", "environment", "user", "rate",
-    "retries", "timeout", "progressTimeout",
-  ]
-
-  static func warning(besideSteps field: String) -> Warning {
-    let text =
+    let why = """
+      a job whose steps all run other jobs does not itself run on a worker; set the field on the \
+      steps' jobs instead
       """
-      \(field) has no effect: a job whose steps all run other jobs does not itself run on a \
-      worker; set the field on the steps' jobs instead
-      """
-    return Warning(.fieldWithoutEffect, about: field, message: text)
+    return fields.filter(\.isSet).map {
+      Warning(.fieldWithoutEffect, about: $0.path, message: "\($0.path) has no effect: \(why)")
+    }
   }
 }

@@ -34,7 +34,7 @@ extension Job {
     code.writablePaths = writablePaths
     code.launcher = launcher
     code.launcherOptions = launcherOptions
-    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions }) {
+    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions || $0.inputs != FlowStep().inputs }) {
       code.steps = steps
       code.target.orEmpty.mode = target.orEmpty.mode
       code.target.orEmpty.count = target.orEmpty.count
