@@ -22,6 +22,11 @@ public enum HostSelector {
     }.joined(separator: " AND ")
   }
 
+  /// Turns `db1` or `db1,db2` into a selector, and returns any other text unchanged.
+  public static func text(ifHosts text: String) -> String {
+    expandingHosts(text) == [text] ? text : self.text([text])
+  }
+
   /// Splits `KEY=VALUE`. Returns nil for any other selector.
   private static func label(_ text: String) -> (key: Substring, value: Substring)? {
     // Compiling the regular expression is slow, and the usual labels do not need it.

@@ -118,6 +118,9 @@ struct ManifestSpelling: Sendable {
       let size = JSON.Member(target.count > 0 ? "count" : "mode", .string(text))
       return [(key, .object([size]), [])]
     }
+    if part == "step", key == "on", let text = json.asText.text {
+      return [(key, .string(HostSelector.text(ifHosts: text)), [])]
+    }
     if key == "every", let text = json.text,
       text.drop(while: \.isNumber).contains(where: \.isNumber),
       !text.contains(where: "dw.".contains), let length = TimeSpan(text: text),

@@ -15,7 +15,9 @@ import YAML
     "placement.required": #""a = b""#, "placement.preferred": #""a = b""#, "filter": #""key = a""#,
     "notify.to": #"["a@example.org"]"#, "secrets": #"[{"name": "s", "descriptor": "5"}]"#,
     "pools": #"[{"pool": "p", "units": 2}]"#, "indexed_labels": #"[{"key": "k", "pointer": "/k"}]"#,
-    "steps": #"[{"name": "a", "command": "x", "allow_failure": "true", "retry_delay": "1m 5s"}]"#,
+    "steps": #"""
+    [{"name": "a", "command": "x", "on": "web1", "allow_failure": "true", "retry_delay": "1m 5s"}]
+    """#,
     "exclusions": #"[{"cron": "@daily", "span": "1h", "zone": "UTC"}]"#, "edition": "2027",
     "launcher_options": #"{"port": 22}"#, "interval": #"{"every": 7, "unit": "week"}"#,
     "target.count": "3", "content_type": #""application/json""#, "notify.remind_every": #""7h""#,

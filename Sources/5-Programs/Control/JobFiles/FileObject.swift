@@ -164,6 +164,9 @@ struct FileObject {
       if json.text == "all" { return ["undoes_all": .number(1)] }
       if json.text == "none" || json == .array([]) { return ["undoes_nothing": .number(1)] }
     }
+    if type.name == FlowStep.typeName, key == "on", json != .null {
+      return ["on": .text(HostSelector.text(ifHosts: try scalar()))]
+    }
     guard let path = JobKeys.paths[type.name]?[key], let field = type[path],
       json.objectMembers == nil || type[key] == nil
     else { return nil }

@@ -152,8 +152,8 @@ extension ManifestPart {
     ManifestKey(
       "on", .text(maximum: LabelSelector.maxBytes), "the flow's placement",
       """
-      A label selector for the workers that run this step. In a flow that runs host by host, the \
-      step runs there on behalf of the current host.
+      A host name or a label selector for the workers that run this step. In a flow that runs host \
+      by host, the step runs there on behalf of the current host.
       """, since: .v10),
     ManifestKey(
       "timeout", .duration(maximum: FlowCheck.maxDuration), "the job's timeout",
