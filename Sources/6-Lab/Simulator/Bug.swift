@@ -21,8 +21,8 @@ package struct Bug: Sendable {
   package var needs: [FaultKind] = []
   /// Whether only the operators of flows can expose the bug.
   package var needsFlows = false
-  /// Whether the bug is sought with `GraphRuns` instead of a whole cluster.
-  var needsGraphs = false
+  /// The check of random graphs that finds the bug. Nil if the bug is sought with a whole cluster.
+  var graphCheck: GraphCheck?
 
   private static func raft(
     _ name: String, _ mutation: RaftMutations, _ effect: String, needs: [FaultKind] = []
@@ -48,9 +48,11 @@ package struct Bug: Sendable {
     return bug
   }
 
-  private static func graphs(_ name: String, _ mutation: StateMutations, _ effect: String) -> Bug {
+  private static func graphs(
+    _ name: String, _ mutation: StateMutations, _ effect: String, by check: GraphCheck = .model
+  ) -> Bug {
     var bug = state(name, mutation, effect)
-    bug.needsGraphs = true
+    bug.graphCheck = check
     return bug
   }
 
@@ -238,6 +240,21 @@ package struct Bug: Sendable {
     graphs(
       "repeats-completed-work", .repeatsCompletedWork,
       "A requeue repeats completed work although only cleanup steps failed"),
+    graphs(
+      "spreads-job-steps", .spreadsJobSteps, "A step that runs a job leaves the run's host",
+      by: .rewrites),
+    graphs("shares-workspaces", .sharesWorkspaces, "A sub-flow uses the outer flow's workspace"),
+    graphs(
+      "orders-outputs-by-file", .ordersOutputsByFile,
+      "The order in the file decides between two unordered outputs", by: .rewrites),
+    graphs(
+      "runs-after-skipped-branches", .runsAfterSkippedBranches,
+      "A cleanup step counts as a need that has run, although the steps before it were skipped"),
+    graphs(
+      "skips-interrupted-rollbacks", .skipsInterruptedRollbacks,
+      "A failure step is skipped if its work was interrupted"),
+    graphs(
+      "keeps-stale-steps", .keepsStaleSteps, "A requeue keeps a step whose inputs have changed"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),
@@ -371,7 +388,7 @@ package struct Bug: Sendable {
     from first: UInt64 = 0, through last: UInt64
   ) -> (seeds: Int, seed: UInt64, violation: String)? {
     func run(_ seed: UInt64, _ mutations: SimulatorMutations) -> String? {
-      if needsGraphs { return GraphRuns(seed: seed, mutations: mutations.state).run() }
+      if let graphCheck { return graphCheck.run(seed: seed, mutations: mutations.state).violation }
       var options = options
       options.mutations = mutations
       return Simulation(seed: seed, options: options).run().violation

@@ -1,162 +1,321 @@
 import Messages
 
-/// The promises of the manual about a run's host, limits, cleanup and requeues. The model sees only what
+/// The six rules for flows of edition 2027, and the promises about a run's limits. The model sees only what
 /// clients and workers see, and does not import the state machine.
 struct GraphModel {
-  static let pool = Pool(name: "units", units: 2)
+  struct Run {
+    var id: String
+    var key: UInt64
+    /// What a requeue continues, the step that the operator named, and the plan from the dry run.
+    var old: GraphPart?
+    var from = ""
+    var plan: [RequeuePlan.Part] = []
+    var tree: GraphPart?
+    var isRequeued = false
 
-  var runs: [GraphPart] = []
+    var isOver: Bool { tree?.isOver == true }
+    var cleansUpFirst: [String] { plan.filter { $0.reason == .cleansUpFirst }.map(\.path) }
+    /// Whether the run may have ended during the cleanup that precedes its steps.
+    var mayEndEarly: Bool { !cleansUpFirst.isEmpty && tree?.isCompleted == false }
+  }
+
+  let graph: StepGraph
+  var runs: [Run] = []
+  /// What workers and operators have done, by the IDs of executions.
+  var work: [String: GraphWork] = [:]
+  var outputs: [String: [Label]] = [:]
+  var cancelled: Set<String> = []
+  var lostHosts: Set<String> = []
   var forgottenHosts: Set<String> = []
   var violation: String?
 
   mutating func require(_ holds: Bool, _ part: GraphPart, _ text: @autoclosure () -> String) {
-    if !holds, violation == nil { violation = "\(part.name) \(text())" }
+    guard !holds, violation == nil else { return }
+    violation = "\(part.lineage.last?.execution.id ?? "")/\(part.path) \(text())"
   }
 
-  mutating func create(_ part: GraphPart, in flow: GraphPart) {
-    let before = flow.before(part)
-    require(part.flow === flow, flow, "runs \(part.step.name), which the requeue did not list")
-    require(!part.isCreated, part, "runs twice")
-    let isLate = flow.planned.contains { $0.isCreated && flow.before($0).contains(part) }
-    require(!isLate && !before.contains { $0.isActive }, part, "runs out of order")
-    let hasWork = before.contains {
-      part.step.undoes.contains($0.step.name) && ($0.isCreated || $0.planned != $0.steps)
-    }
-    require(part.step.undoes.isEmpty || hasWork, part, "undoes work that never began")
-    if part.step.when == .failure {
-      require(before.contains { $0.hasFailed }, part, "runs although nothing has failed")
-    } else if !part.step.isCleanup {
-      let isExcused =
-        flow.job?.childPolicy == .ignore || before.contains { $0.step.when == .failure }
-      require(isExcused || !before.contains { $0.isFailure }, part, "runs after a failure")
-      require(!flow.isCancelled, part, "runs after a cancellation")
-    }
-  }
+  // MARK: Starts
 
-  mutating func start(_ part: GraphPart, on host: String, _ lease: Lease) {
-    guard let flow = part.flow else { return require(false, part, "was given to a worker") }
-    require(lease.run == part.run.id, part, "has the run ID '\(lease.run)'")
-    var on = part.step.on
-    if on.isEmpty, !part.step.undoes.isEmpty { on = flow.undone(by: part).first?.step.on ?? "" }
-    require(host.hasPrefix(on.isEmpty ? "web" : "lb"), part, "ignores its placement")
-    // After a move, the work is on several hosts. Cleanup belongs where that work began.
-    let work = flow.undone(by: part).filter { $0.step.on == on && $0.hasStarted }
-    let first = work.filter { !flow.before($0).contains(where: work.contains) }.compactMap(\.host)
-    if !first.isEmpty {
-      require(first.contains(host), part, "runs on the wrong host: its work was on \(first)")
-    } else if on.isEmpty, flow.host != host {
-      require(flow.host == nil || flow.mayMove, part, "runs on the wrong host: its run has another")
-      (flow.hasMoved, flow.mayMove, flow.host) = (flow.host != nil, false, host)
+  /// - Parameter previous: the host of the part's previous attempt.
+  mutating func checkStart(of part: GraphPart, after previous: String?, in run: Run) {
+    guard let work = part.work, part.kind == .command else {
+      return require(false, part, "is no command")
     }
-    part.host = host
-    guard part.step.isCleanup else { return }
-    let failures = flow.steps.filter(\.isFailure)
+    let (lineage, lease) = (part.lineage, work.lease)
+    require(lease.run == run.id, part, "has the run ID '\(lease.run)'")
+    let retries = part.step.retries ?? part.job.retry?.retries ?? 0
+    require(lease.maxAttempts == retries + 1, part, "has \(lease.maxAttempts) attempts")
+    if lineage.contains(where: { run.cleansUpFirst.contains($0.path) }) { return }
+    let isKept = run.plan.contains { listed in
+      !listed.runs && listed.reason != .inputsMayChange
+        && lineage.contains { $0.path == listed.path }
+    }
+    require(!isKept || part.isRetried, part, "runs, although the requeue did not list it")
+    require(lineage.flatMap(\.before).allSatisfy(\.isOver), part, "runs out of order")
+    checkPlace(of: part, work, after: previous)
+    checkFiles(of: part, work)
+    let readers = lineage.flatMap { $0.before + [$0] }.flatMap(\.all).filter {
+      !$0.step.inputs.isEmpty
+    }
+    for (name, values) in part.values.sorted(by: { $0.key < $1.key }) where values.count > 1 {
+      let isSettled = readers.contains { $0.step.reads.last?.name == name }
+      require(isSettled, part, "runs with an ambiguous value of \(name)")
+    }
+    require(part.wrongValue == nil, part, "has a wrong value of \(part.wrongValue ?? "")")
+    guard let flow = lineage.first(where: \.isCleanup)?.parent else { return }
+    let failures = flow.parts.filter(\.isFailure)
     var outcomes: [Execution.State] =
-      !failures.isEmpty ? [.failed] : flow.isCancelled ? [] : [.completed]
-    if mayBeCancelled(flow), failures.allSatisfy({ $0.end == .cancelled }) {
+      !failures.isEmpty ? [.failed] : flow.wasCancelled ? [] : [.completed]
+    if flow.parent?.isStopped == true { outcomes.append(.failed) }
+    if flow.lineage.contains(where: \.wasCancelled),
+      failures.allSatisfy({ $0.execution.state == .cancelled })
+    {
       outcomes.append(.cancelled)
     }
     require(outcomes.contains(lease.runOutcome), part, "sees \(lease.runOutcome), not \(outcomes)")
   }
 
-  private func mayBeCancelled(_ part: GraphPart) -> Bool {
-    guard !part.isCancelled, !part.step.isCleanup, let flow = part.flow else {
-      return part.isCancelled
-    }
-    return mayBeCancelled(flow)
-      || flow.job?.childPolicy == .failParent && flow.steps.contains { $0.isFailure }
-  }
-
-  /// - Parameter running: the parts that workers are running.
-  mutating func checkLimits(running: [GraphPart]) {
-    let begun = runs.filter { $0.isActive && $0.planned.contains { $0.isCreated } }
-    var units = 0
-    for run in begun {
-      let isShared =
-        run.job?.concurrency != nil && begun.contains { $0 !== run && $0.key == run.key }
-      require(!isShared, run, "exceeds the limit of its key")
-      let claims = running.count { $0.run === run && $0.flow?.job?.pools.isEmpty == false }
-      units += max(claims, run.job?.pools.count ?? 0)
-      require(units <= Self.pool.units, run, "exceeds the limit of its pool")
-    }
-  }
-
-  mutating func end(_ part: GraphPart, _ execution: Execution) {
-    let state = execution.state
-    require(state != .cancelled || mayBeCancelled(part), part, "was cancelled without a request")
-    if state == .expired, part.step.isCleanup {
-      require(!forgottenHosts.isEmpty, part, "has stopped waiting for a host that is still known")
-    }
-    part.end = state
-    guard let job = part.job else { return }
-    require(!part.isCleaningUp, part, "has ended before its cleanup")
-    require(!part.hasMoved || !execution.lostHosts.isEmpty, part, "does not report its move")
-    let fails = job.childPolicy != .ignore && part.steps.contains { $0.isFailure }
-    let isCancelled = part.isCancelled && !part.hadFailed || state == .cancelled
-    let expected: Execution.State =
-      part.hasFailedCleanup ? .failed : isCancelled ? .cancelled : fails ? .failed : .completed
-    require(state == expected, part, "is \(state) instead of \(expected)")
-    require(
-      part.flow != nil || execution.deadLetter || state != .failed, part, "is not a dead letter")
-    // A run that is cancelled while it waits for its turn owes no step, even if it is a requeue.
-    guard !part.isCancelled || part.planned.contains(where: \.isCreated) else { return }
-    for skipped in part.planned where !skipped.isCreated {
-      let before = part.before(skipped)
-      let isNeeded =
-        switch skipped.step.when {
-        case .always: !mayBeCancelled(part) || before.contains { $0.flow === part && $0.hasStarted }
-        case .failure: before.contains { $0.isFailure && $0.end != .cancelled }
-        default: state == .completed && !before.contains { $0.step.when == .failure }
-        }
-      let undoes = skipped.step.undoes
-      let hasWork =
-        undoes.isEmpty || before.contains { undoes.contains($0.step.name) && $0.hasStarted }
-      require(!isNeeded || !hasWork, skipped, "has never run")
-    }
-  }
-
-  /// Checks that a requeue runs every step that it must, and repeats no command without a reason.
-  /// - Parameter mayRestart: whether the flow as a whole has a reason to run again.
-  mutating func checkPlan(_ new: GraphPart, after old: GraphPart, from: String, mayRestart: Bool) {
-    let listed = old.steps.filter { !new.steps.contains($0) }
-    let isRolledBack = old.steps.contains {
-      $0.isCreated && $0.step.when == .failure && !$0.step.undoes.isEmpty
-    }
-    let onlyCleanupFailed =
-      old.hasFailedCleanup && old.steps.allSatisfy { $0.step.isCleanup || $0.end == .completed }
-    let isRemoved = old.end == .completed || old.keepsLostFiles
-    new.keepsLostFiles = isRemoved && !listed.contains { $0.isWork }
-    let mayLackFiles = old.job?.workspace == true && (isRemoved || !forgottenHosts.isEmpty)
-    if let cleanup = old.steps.first(where: { $0.step.name == from }), cleanup.step.isCleanup,
-      cleanup.hasFailed, old.job?.childPolicy != .ignore,
-      old.steps.contains(where: { !$0.step.isCleanup && $0.isFailure })
-    {
-      return require(listed == [cleanup], cleanup, "does not run alone after failed work")
-    }
-    for (part, next) in zip(old.steps, new.steps) {
-      let isRequested = (old.before(part) + [part]).contains { $0.step.name == from }
-      let cleanups = old.steps.filter { $0.isCreated && old.undone(by: $0).contains(part) }
-      let follows = old.before(part).contains { !$0.step.isCleanup && listed.contains($0) }
-      if next === part {
-        let isUndone = cleanups.contains {
-          old.before($0).contains { $0.isWork && listed.contains($0) }
-        }
-        require(
-          !isRequested && !part.isFailure && !(isUndone && part.hasStarted), part, "is wrongly kept"
-        )
-      } else if part.job != nil {
-        require(!isRequested || next.planned == next.steps, part, "is wrongly kept in part")
-        let isCovered = old.steps.contains {
-          $0.step.isCleanup && $0.isCreated && old.before($0).contains(part)
-        }
-        checkPlan(
-          next, after: part, from: "", mayRestart: mayRestart || isRequested || follows || isCovered
-        )
-      } else if part.end == .completed, !isRequested, !mayRestart {
-        let hasReason = !cleanups.isEmpty || mayLackFiles || part.step.isCleanup || follows
-        let isForbidden = onlyCleanupFailed && from.isEmpty && !isRolledBack
-        require(hasReason && !isForbidden, part, "is repeated without a reason")
+  private mutating func checkPlace(of part: GraphPart, _ work: GraphWork, after previous: String?) {
+    let (owner, host) = (part.hostOwner, work.host)
+    let inside = part.lineage.prefix { $0 !== owner } + [owner]
+    for cleanup in inside.flatMap({ $0.parent?.kind == .items ? [$0, $0.parent ?? $0] : [$0] })
+    where cleanup.isCleanup {
+      let undone = cleanup.undone.filter { $0.hasStarted || $0.old?.hasStarted == true }
+      let places = undone.flatMap { $0.hasStarted ? $0.all : $0.old?.all ?? [] }.compactMap(\.work)
+      let same = places.filter { !$0.lease.item.isEmpty && $0.lease.item == work.lease.item }
+      let hosts = (same.isEmpty || cleanup.kind != .items ? places : same).map(\.host)
+      if hosts.contains(host), cleanup.step.on.isEmpty || host.hasPrefix("lb") { return }
+      // The rules leave the place open if the work is on hosts of several kinds.
+      let on =
+        cleanup.step.undoes.isEmpty || !cleanup.step.on.isEmpty
+        ? cleanup.step.on : undone.first?.step.on
+      let isPlain = cleanup.undone.allSatisfy { $0.kind == .command && $0.step.on == on }
+      require(
+        !isPlain || !cleanup.undone.contains(where: \.hasStarted), part,
+        "runs on the wrong host: its work was on \(hosts)")
+      if cleanup.undone.flatMap(\.all).contains(where: \.leavesHost), cleanup.step.on.isEmpty {
+        return
       }
     }
+    let selectors = owner.lineage.map {
+      $0.step.on.isEmpty ? graph.jobs[$0.step.job]?.placement?.required ?? "" : $0.step.on
+    }
+    require(
+      selectors.first { !$0.isEmpty } == "role = \(host.dropLast())", part, "ignores its placement")
+    if owner.parent?.kind == .hosts {
+      return require(owner.node.host == host, part, "runs on the wrong host")
+    }
+    guard owner !== part else { return }
+    let peers = owner.all.filter {
+      $0.isWork && $0.hostOwner === owner && (!$0.node.kept || $0.isCompleted)
+    }
+    var others = Set(peers.compactMap { $0 === part ? previous : $0.work?.host }).subtracting([host]
+    )
+    if !part.isWork { others.subtract(forgottenHosts) }
+    if owner.job.mayMove == true, !owner.job.workspace { others.subtract(lostHosts) }
+    require(others.isEmpty, part, "runs on the wrong host: its run is on \(others.sorted())")
+  }
+
+  private mutating func checkFiles(of part: GraphPart, _ work: GraphWork) {
+    func mayBeElsewhere(_ part: GraphPart) -> Bool {
+      part.lineage.flatMap(\.undone).flatMap(\.all).contains(where: \.leavesHost)
+    }
+    guard !mayBeElsewhere(part) else { return }
+    guard let owner = part.workspaceOwner else {
+      let expected = part.step.runsJob && part.job.workspace ? GraphWork.ownDirectory : ""
+      return require(
+        work.workspace == expected, part, "has the wrong workspace: it should see none")
+    }
+    require(
+      work.lease.launch?.sharedWorkspace != nil, part, "has the wrong workspace: it sees none")
+    for other in part.lineage.last?.all ?? []
+    where other.isWork && (!other.node.kept || part.isWork) {
+      guard let theirs = other.work?.workspace, !other.node.kept || other.isCompleted else {
+        continue
+      }
+      require(
+        (theirs == work.workspace) == (other.workspaceOwner === owner), part,
+        "has the wrong workspace, compared with \(other.path)")
+    }
+  }
+
+  /// - Parameter running: the attempts that workers are running.
+  mutating func checkLimits(running: [GraphWork]) {
+    let begun = runs.filter {
+      !$0.isOver && $0.tree?.parts.contains { $0.isCreated && !$0.node.kept } == true
+    }
+    var units = 0
+    for run in begun {
+      guard let tree = run.tree else { continue }
+      let isShared =
+        tree.job.concurrency != nil && begun.contains { $0.id != run.id && $0.key == run.key }
+      require(!isShared, tree, "exceeds the limit of its key")
+      let claims = running.count {
+        $0.lease.run == run.id && graph.jobs[$0.lease.job]?.pools.isEmpty == false
+      }
+      units += max(claims, tree.job.pools.count)
+      require(units <= StepGraph.pool.units, tree, "exceeds the limit of its pool")
+    }
+  }
+
+  // MARK: Ends
+
+  mutating func checkEnd(of run: Run) {
+    guard let tree = run.tree else { return }
+    require(
+      tree.execution.deadLetter || tree.execution.state != .failed, tree, "is not a dead letter")
+    for part in tree.all where part.hasRun && !part.node.kept {
+      require(
+        part.execution.state != .cancelled || part.mayBeCancelled, part,
+        "was cancelled without a request")
+      if part.execution.state == .expired {
+        let hosts = part.lineage.contains(where: \.isCleanup) ? forgottenHosts : lostHosts
+        require(!hosts.isEmpty, part, "has stopped waiting for its host too early")
+      }
+      guard !part.parts.isEmpty, !run.mayEndEarly else { continue }
+      checkState(of: part)
+      // A flow that is cancelled while it waits for its turn owes no step.
+      guard part.kind == .steps,
+        !part.mayBeCancelled || part.parts.contains(where: { $0.hasRun && !$0.node.kept })
+      else { continue }
+      for step in part.parts where !step.node.kept { checkTurn(of: step, in: part) }
+    }
+    guard let old = run.old, !run.mayEndEarly else { return }
+    for part in tree.all where part.isWork && part.hasStarted && !part.isRetried {
+      checkRepeat(of: part, in: run, after: old)
+    }
+  }
+
+  private mutating func checkState(of flow: GraphPart) {
+    let (state, inner) = (flow.execution.state, flow.all.dropFirst())
+    let fails =
+      flow.hasFailedCleanup || flow.policy != .ignore && flow.parts.contains(where: \.isFailure)
+    let hasOtherCause = inner.contains {
+      $0.wasCancelled || $0.hasFailed && $0.execution.state != .cancelled
+    }
+    var expected: [Execution.State] =
+      fails && (hasOtherCause || !flow.wasCancelled) ? [.failed] : []
+    if !fails, !flow.wasCancelled { expected.append(.completed) }
+    if flow.mayBeCancelled, !flow.hasFailedCleanup { expected.append(.cancelled) }
+    if flow.wasCancelled, hasOtherCause { expected.append(.failed) }
+    if flow.parent?.kind == .hosts, lostHosts.contains(flow.node.host) {
+      expected += [.expired, .failed]
+    }
+    require(expected.contains(state), flow, "is \(state) instead of \(expected)")
+    let hosts = Set(
+      inner.filter { $0.isWork && !$0.node.kept && $0.hostOwner === flow }.compactMap(\.work?.host))
+    require(
+      hosts.count < 2 || flow.all.contains { !$0.execution.lostHosts.isEmpty }, flow,
+      "does not report its move")
+    var count = flow.job.placement?.required == "role = lb" ? 2 : 3
+    if flow.kind == .items {
+      let read = flow.step.forEach.hasPrefix("/outputs") ? flow.step.reads.first : nil
+      let list = read.flatMap { flow.steps(named: [$0.step]).first?.outputs[$0.name] } ?? ["i\nj"]
+      count =
+        list == GraphPart.unknown ? flow.parts.count : list.first?.split(separator: "\n").count ?? 0
+    }
+    let isExact = flow.kind == .items || flow.kind == .hosts && forgottenHosts.isEmpty
+    require(
+      !isExact || flow.parts.count == count, flow,
+      "has \(flow.parts.count) parts instead of \(count)")
+  }
+
+  /// Checks whether a step has run. The rules leave that open between `mayRun` and `mustRun`.
+  private mutating func checkTurn(of part: GraphPart, in flow: GraphPart) {
+    let (step, before, needs) = (part.step, part.before, part.steps(named: part.step.needs))
+    let sources = part.steps(named: step.reads.map(\.step))
+    var (mayRun, mustRun) = (part.meetsCondition != false, part.meetsCondition == true)
+    if step.isCleanup {
+      let started = part.undone.filter(\.hasStarted)
+      let hasWork =
+        step.undoes.isEmpty || part.undone.contains { $0.hasStarted || $0.old?.hasStarted == true }
+      let hasBegun = before.contains { $0.all.contains { $0.work != nil && !$0.node.kept } }
+      mayRun = mayRun && hasWork
+      mustRun =
+        mustRun && (step.undoes.isEmpty || !started.isEmpty) && (hasBegun || !flow.mayBeCancelled)
+      if step.when == .failure {
+        let failed = before.filter { !$0.isCleanup && !$0.node.kept && $0.isFailure }
+        let isHandled = failed.contains {
+          $0.execution.state != .cancelled || needs.isEmpty && $0.hasStarted
+        }
+        let isUndone = started.contains {
+          $0.hasFailed && !$0.node.kept && ($0.isFailure || !step.undoes.isEmpty)
+        }
+        let isRollback = isUndone || !started.isEmpty && !failed.isEmpty && flow.policy != .ignore
+        mayRun = mayRun && (flow.isStopped || flow.parts.contains(where: \.hasFailed))
+        mustRun = mustRun && (step.undoesNothing ? isHandled : isRollback)
+      } else if flow.old != nil || flow.isRetried {
+        mustRun = mustRun && hasBegun
+      }
+    } else {
+      let isBlocked = flow.policy != .ignore && before.contains(where: \.isFailure)
+      let hasList = !step.forEach.hasPrefix("/outputs") || sources.allSatisfy(\.hasRun)
+      mayRun =
+        mayRun && !isBlocked && (needs.isEmpty || needs.contains { $0.counts(isGenerous: true) })
+      mustRun =
+        mustRun && mayRun && hasList && !flow.isStopped
+        && (needs.isEmpty || needs.contains { $0.counts(isGenerous: false) })
+    }
+    require(mayRun || !part.hasRun, part, "runs, although it should be skipped")
+    require(!mustRun || part.hasRun, part, "has never run")
+    guard part.hasFailed, !part.isCreated else { return }
+    let values = Array(GraphPart.latest(before).values) + part.values.values
+    let lacksValue =
+      values.contains { $0.count != 1 || $0 == GraphPart.unknown }
+      || !sources.allSatisfy(\.isCompleted)
+    let lacksList = step.reads.contains {
+      part.steps(named: [$0.step]).first?.outputs[$0.name] == nil
+    }
+    require(lacksValue || lacksList, part, "fails without a reason: \(part.execution.endReason)")
+  }
+
+  /// Checks that a requeue keeps a piece of work unless it has a reason to repeat it.
+  private mutating func checkRepeat(of part: GraphPart, in run: Run, after old: GraphPart) {
+    let (lineage, olds) = (part.lineage, part.lineage.compactMap(\.old))
+    func cleanups(of step: GraphPart) -> [GraphPart] {
+      step.parent?.parts.filter { $0.isCreated && $0.undone.contains { $0 === step } } ?? []
+    }
+    let isRequested = lineage.flatMap { $0.before + [$0] }.contains {
+      $0.step.name == run.from && $0.isStep
+    }
+    let retriesCleanup = old.all.contains { $0.isCleanup && $0.step.name == run.from }
+    if part.node.kept {
+      guard !retriesCleanup else { return }
+      let isUndone =
+        part.isCompleted
+        && lineage.contains { step in
+          (step.old.map(cleanups) ?? []).flatMap { step.steps(named: $0.before.map(\.step.name)) }
+            .flatMap(\.all).contains { $0.isWork && $0.hasStarted && !$0.node.kept }
+        }
+      require(!isRequested && !isUndone, part, "is wrongly kept")
+      guard part.isCompleted, lineage.last?.isCompleted == true else { return }
+      return require(
+        part.wrongValue == nil, part,
+        "is kept with a stale value of \(part.wrongValue ?? "")")
+    }
+    let hasSucceeded = old.isCompleted && !old.parts.contains(where: \.isFailure)
+    guard part.old?.isCompleted == true, !isRequested, !hasSucceeded || !run.from.isEmpty else {
+      return
+    }
+    let onlyCleanupFailed =
+      old.kind == .steps && run.from.isEmpty
+      && old.parts.allSatisfy {
+        $0.isCleanup ? $0.step.when == .always || !$0.hasRun : !$0.isFailure
+      }
+    let lacksFiles = olds.contains {
+      $0.job.workspace && sequence(first: $0, next: \.old).contains(where: \.isCompleted)
+    }
+    let follows = olds.flatMap(\.before).contains { step in
+      step.all.contains(where: \.hasFailed) || cleanups(of: step).contains(where: \.step.undoesAll)
+    }
+    let hasNewInputs =
+      lineage.contains {
+        $0.values != $0.old?.values || $0.before.contains { $0.hasRun != $0.old?.hasRun }
+      }
+      || part.work?.values != part.old?.work?.values || part.work?.piece != part.old?.work?.piece
+    let hasReason =
+      olds.contains { !cleanups(of: $0).isEmpty } || follows || hasNewInputs || lacksFiles
+      || !forgottenHosts.isEmpty
+    require(hasReason && !onlyCleanupFailed, part, "is repeated without a reason")
   }
 }

@@ -2,7 +2,7 @@ import Messages
 import Units
 
 /// Draws the definitions of the flows and fleet jobs that the operators work with. Every command
-/// contains the number of its edition, so a lease shows which definition it came from.
+/// contains the number of its revision, so a lease shows which definition it came from.
 struct RunJobs {
   static let prefix = "run-"
   static let task = "run-task"
@@ -26,13 +26,14 @@ struct RunJobs {
   static let listCount = 2
 
   var random: SeededGenerator
-  private(set) var edition = 0
+  private(set) var revision = 0
 
   init(random: SeededGenerator) { self.random = random }
 
-  /// Draws a new edition of a job that has no module.
-  mutating func job(_ name: String) -> Job {
-    edition += 1
+  /// Draws a new revision of a job that has no module.
+  /// - Parameter hasEditions: whether the cluster knows edition 2027, which every other revision then has.
+  mutating func job(_ name: String, hasEditions: Bool) -> Job {
+    revision += 1
     var job = Job(name: name, queue: Self.queue)
     switch name {
     case Self.inner: job.steps = steps(running: [Self.task, Self.gate])
@@ -41,7 +42,7 @@ struct RunJobs {
       let conflict: Deduplication.Conflict? = random.pick([.after, .after, .replace, .keep])
       job.deduplication = Deduplication(conflict: conflict ?? .after, keyPointer: "/key")
     case Self.rollout: job.steps = steps(running: [Self.task, Self.gate, Self.inner])
-    default: job.command = "\(name) \(edition)"
+    default: job.command = "\(name) \(revision)"
     }
     if name == Self.fleet || name == Self.rollout { job.target = target() }
     if name == Self.gate || name != Self.task && random.happens(250) {
@@ -54,13 +55,16 @@ struct RunJobs {
     if job.runsCommands, random.happens(300) {
       job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(100))
     }
+    guard hasEditions, revision % 2 == 0 else { return job }
+    job.edition = Edition.of2027.rawValue
+    for index in job.steps.indices { job.steps[index].undoesAll = job.steps[index].isCleanup }
     return job
   }
 
   /// Draws the jobs of a new release of the module. Some releases omit `moduleTask`.
   mutating func moduleJobs(mayOmitTask: Bool) -> [Job] {
-    edition += 1
-    var task = Job(name: Self.moduleTask, command: "\(Self.moduleTask) \(edition)")
+    revision += 1
+    var task = Job(name: Self.moduleTask, command: "\(Self.moduleTask) \(revision)")
     var rollout = Job(name: Self.moduleRollout)
     let hasTask = !mayOmitTask || random.happens(850)
     rollout.steps = steps(running: hasTask ? [Self.moduleTask] : [])
@@ -91,7 +95,7 @@ struct RunJobs {
       if random.happens(500), let job = random.pick(jobs) {
         step.job = job
       } else {
-        step.command = "\(step.name) \(edition)"
+        step.command = "\(step.name) \(revision)"
       }
       let isLast = index == count - 1
       if index > 0, random.happens(isLast ? 600 : 150) {

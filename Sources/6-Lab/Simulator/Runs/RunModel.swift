@@ -112,6 +112,8 @@ enum PartRole {
 }
 
 extension [FlowStep] {
+  func isCleanup(_ name: String?) -> Bool { contains { $0.name == name && $0.isCleanup } }
+
   /// Returns the steps that a step waits for, directly or indirectly. It follows the manual instead
   /// of calling the code under test. In `RunJobs`, only the last step can be a cleanup step
   /// without needs.

@@ -84,7 +84,13 @@ extension RunOracle {
     -> String?
   {
     guard let step = steps.first(where: { $0.name == parts[id]?.step }) else { return nil }
-    if child(step, of: flow) != id { return "has started step \(step.name) twice" }
+    // A requeue runs a failed cleanup step once more before it repeats any work.
+    let isRequeued = parts[id].flatMap { runs[$0.run] }?.isRequeued == true
+    let retried = children(of: flow).prefix { isRequeued && steps.isCleanup(parts[$0]?.step) }
+    let own = children(of: flow).filter { parts[$0]?.step == step.name && $0 != id }
+    if own.count > 1 || own.contains(where: { !retried.contains($0) || isInProgress($0) }) {
+      return "has started step \(step.name) twice"
+    }
     for need in steps.steps(before: step) {
       guard let needed = child(need, of: flow) else { continue }
       if isInProgress(needed) { return "has started step \(step.name) before \(need.name) ended" }
@@ -178,7 +184,7 @@ extension RunOracle {
   private func children(of id: RecordID) -> [RecordID] { parts[id]?.children ?? [] }
 
   private func child(_ step: FlowStep, of flow: RecordID) -> RecordID? {
-    children(of: flow).first { parts[$0]?.step == step.name }
+    children(of: flow).last { parts[$0]?.step == step.name }
   }
 
   private func hasStarted(_ id: RecordID, ignoring isIgnored: (RecordID) -> Bool) -> Bool {
@@ -189,7 +195,7 @@ extension RunOracle {
   private func isCleanup(_ id: RecordID, in definitions: Definitions) -> Bool {
     guard let parent = parts[id]?.parent, case .steps(let job)? = role(of: parent, in: definitions)
     else { return false }
-    return job.steps.contains { $0.name == parts[id]?.step && $0.isCleanup }
+    return job.steps.isCleanup(parts[id]?.step)
   }
 
   private func isInProgress(_ id: RecordID) -> Bool {

@@ -16,7 +16,7 @@ extension Simulation {
     }
     let missing = RunJobs.standalone.filter { !defined.has($0) }
     if !missing.isEmpty, runs.turns % 4 == 1 {
-      return send(.applyJobs, ApplyJobsRequest(jobs: missing.map { runs.jobs.job($0) }))
+      return send(.applyJobs, ApplyJobsRequest(jobs: missing.map { drawRunJob($0) }))
     }
     switch random.runs.below(100) {
     case 0..<20: startRun()
@@ -165,10 +165,14 @@ extension Simulation {
 
   // MARK: Definitions
 
+  private var hasEditions: Bool { runs.follower?.machine.version.follows(.editions) == true }
+
+  private func drawRunJob(_ name: String) -> Job { runs.jobs.job(name, hasEditions: hasEditions) }
+
   private func updateRunJob() {
-    let job = runs.jobs.job(random.runs.pick(RunJobs.standalone) ?? "")
+    let job = drawRunJob(random.runs.pick(RunJobs.standalone) ?? "")
     let fields = ["target", "child_policy", "approval", "deduplication", "retry"]
-    let mask = [job.steps.isEmpty ? "command" : "steps"] + fields
+    let mask = [job.steps.isEmpty ? "command" : "steps"] + fields + (hasEditions ? ["edition"] : [])
     send(.updateJob, UpdateJobRequest(job: job, updateMask: mask))
   }
 

@@ -1,0 +1,76 @@
+import Messages
+package import StateMachine
+import Units
+
+/// The checks of random graphs (see docs/internals/random-graphs.md).
+package enum GraphCheck: String, CaseIterable, Sendable {
+  /// Runs of edition 2027 follow the model.
+  case model
+  /// Rewriting a flow of edition 2027 changes nothing.
+  case rewrites
+  /// A flow without an edition behaves as in release 0.5.0, apart from the corrections.
+  case release
+
+  package struct Report {
+    package var history: [String] = []
+    package var violation: String?
+    /// The situations that the seed has reached.
+    package var cases: Set<String> = []
+  }
+
+  /// The machine version of release 0.5.0.
+  private static let releasedVersion: UInt32 = 11
+
+  package func run(seed: UInt64, mutations: StateMutations = []) -> Report {
+    if self == .model {
+      var runs = GraphRuns(seed: seed, mutations)
+      return runs.run()
+    }
+    var (random, report) = (RandomStreams(seed: seed).runs, Report())
+    let graph = StepGraph(self == .rewrites ? .of2027 : .none, &random)
+    let steps = graph.jobs[StepGraph.top]?.steps.filter { !$0.isCleanup }.map(\.name) ?? []
+    let script = GraphScript(seed: seed, steps: steps)
+    let original = script.play(graph, mutations)
+    report.history = original.history
+    guard self == .rewrites else {
+      var old = script.play(graph, version: Self.releasedVersion, mutations)
+      var (new, upgraded) = (original, graph)
+      upgraded.jobs = graph.jobs.mapValues { $0.upgraded(to: .of2027) }
+      report.compare(new, script.play(upgraded, mutations), after: "an upgrade of the jobs")
+      let raised = script.play(graph, version: Self.releasedVersion, raises: true, mutations)
+      var first = old
+      first.events.removeAll { $0.run > 0 }
+      report.compare(first, raised, after: "an upgrade of the cluster during the run")
+      report.cases = GraphCorrection.remove(from: &old, &new, graph)
+      report.compare(old, new, after: "an upgrade of the cluster")
+      return report
+    }
+    for rewrite in ["swapping steps", "extracting jobs", "extracting a sub-flow", "all rewrites"] {
+      var (other, cases, isAll) = (graph, [String](), rewrite == "all rewrites")
+      if isAll || rewrite.hasSuffix("sub-flow") { cases += other.extractFlow(&random) }
+      if isAll { cases += other.extractFlow(&random) }
+      if isAll || rewrite.hasSuffix("jobs") {
+        cases += other.extractJobs(losesHost: script.losesHost, &random)
+      }
+      if isAll || rewrite.hasSuffix("steps") { cases += other.swapSteps(&random) }
+      guard other.jobs != graph.jobs else { continue }
+      report.compare(original, script.play(other, mutations), after: rewrite)
+      report.cases.formUnion(cases)
+    }
+    report.cases.formUnion(original.history.flatMap { $0.split(separator: " ").map(String.init) })
+    return report
+  }
+}
+
+extension GraphCheck.Report {
+  fileprivate mutating func compare(
+    _ one: GraphScript.Trace, _ other: GraphScript.Trace, after change: String
+  ) {
+    guard violation == nil else { return }
+    let difference = zip(one.events, other.events).first { $0 != $1 }
+    violation =
+      one.violation ?? other.violation.map { "after \(change), \($0)" }
+      ?? difference.map { "after \(change), '\($0.text)' becomes '\($1.text)'" }
+    if violation != nil { history = one.history + ["", "After \(change):"] + other.history }
+  }
+}

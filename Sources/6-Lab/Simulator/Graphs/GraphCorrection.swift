@@ -1,0 +1,121 @@
+import Messages
+
+/// The wrong results of release 0.5.0 that are corrected for jobs without an edition too.
+enum GraphCorrection: String, CaseIterable {
+  case noEmptyWorkspace, inheritedPlacement, cleanupFollowsWork, outputFillsParameter,
+    returnedOutput
+  case skippedBranch, joinAfterFailureStep, interruptedRollback, outcomeOfOuterFailure, cleanupFirst
+
+  /// Removes the differences that a correction explains, and returns the corrections' names. Most of them
+  /// change what follows, so both traces end there.
+  static func remove(
+    from old: inout GraphScript.Trace, _ new: inout GraphScript.Trace, _ graph: StepGraph
+  )
+    -> Set<String>
+  {
+    var found: Set<String> = []
+    for (index, event) in zip(old.events.indices, new.events) where old.events[index] != event {
+      if old.events[index].workspace == GraphWork.ownDirectory,
+        graph.path(to: event.step).last?.runsJob == false,
+        event.workspace.isEmpty
+      {
+        old.events[index].workspace = ""
+        found.insert(noEmptyWorkspace.rawValue)
+        if old.events[index] == event { continue }
+      }
+      let past = new.events[..<index]
+      guard
+        let one = allCases.first(where: {
+          $0.explains(old.events[index], event, after: past, graph)
+        })
+      else { return found }
+      (old.events, new.events) = ([], [])
+      return found.union([one.rawValue])
+    }
+    return found.union(["sameToTheEnd"])
+  }
+
+  /// Returns whether the correction explains that `new` happens instead of `old`.
+  private func explains(
+    _ old: GraphScript.Event, _ new: GraphScript.Event, after past: ArraySlice<GraphScript.Event>,
+    _ graph: StepGraph
+  ) -> Bool {
+    /// Returns the step of a piece that starts, and the steps that enclose it, each with its flow.
+    func levels(_ event: GraphScript.Event) -> [(step: FlowStep, flow: Job)] {
+      let path = event.kind == .start ? graph.path(to: event.step) : []
+      return zip(path, [StepGraph.top] + path.map(\.job)).map { ($0, graph.jobs[$1] ?? Job()) }
+    }
+    func events(of step: String, inRun run: Int? = nil) -> [GraphScript.Event] {
+      past.filter {
+        run ?? $0.run == $0.run && graph.path(to: $0.step).contains { $0.name == step }
+      }
+    }
+    func earlier(_ step: FlowStep, _ flow: Job) -> [FlowStep] {
+      flow.steps.filter { flow.earlier[step.name]?.contains($0.name) == true }
+    }
+    func isUnfinished(_ step: String, inRun run: Int) -> Bool {
+      events(of: step, inRun: run).contains {
+        $0.kind == .interruption || $0.kind == .end && $0.state == .failed
+      }
+    }
+    let isSame = old.kind == .start && new.kind == .start && old.piece == new.piece
+    let changed = StepGraph.variables.filter { old.values[$0] != new.values[$0] }
+    let isFilled = isSame && !changed.isEmpty && changed.allSatisfy { old.values[$0] == nil }
+    switch self {
+    case .noEmptyWorkspace: return false
+    case .inheritedPlacement:
+      return isSame && Set(new.hosts).isStrictSubset(of: old.hosts)
+        && Set(old.hosts.map { $0.dropLast() }).count == 2
+        && levels(new).contains { $0.step.runsJob && !graph.leaves($0.step) }
+    case .cleanupFollowsWork:
+      return isSame && old.hosts != new.hosts
+        && levels(new).contains { step, flow in
+          let undone = flow.undone(by: step)
+          return (undone + [step]).contains { $0.runsJob || !$0.forEach.isEmpty }
+            && undone.flatMap { events(of: $0.name) }.contains {
+              Set($0.hosts).isSuperset(of: new.hosts)
+            }
+        }
+    case .outputFillsParameter: return isFilled && changed == ["q"]
+    case .returnedOutput:
+      let fans = levels(new).flatMap(earlier).filter {
+        !$0.forEach.isEmpty
+          || graph.jobs[$0.job].map { !$0.steps.isEmpty || $0.target != nil } == true
+      }
+      return isFilled && Set(changed).isSubset(of: fans.flatMap(graph.outputs) + ["q"])
+    case .skippedBranch:
+      return !isSame
+        && levels(old).contains { step, flow in
+          let before = earlier(step, flow)
+          return !step.isCleanup && before.contains { $0.when == .always }
+            && before.contains { !$0.condition.isEmpty }
+            && flow.steps.allSatisfy {
+              !step.needs.contains($0.name) || $0.isCleanup
+                || events(of: $0.name, inRun: old.run).isEmpty
+            }
+        }
+    case .joinAfterFailureStep:
+      return !isSame
+        && levels(new).contains { step, flow in
+          !step.isCleanup && step.needs.count > 1
+            && earlier(step, flow).contains {
+              $0.when == .failure && events(of: $0.name, inRun: new.run).isEmpty
+            }
+        }
+    case .interruptedRollback:
+      return !isSame
+        && levels(new).contains { step, flow in
+          step.when == .failure && earlier(step, flow).contains { !events(of: $0.name).isEmpty }
+            && (new.state == .cancelled
+              || earlier(step, flow).contains { isUnfinished($0.name, inRun: new.run) })
+        }
+    case .outcomeOfOuterFailure:
+      return isSame && old.state == .cancelled && new.state == .failed && levels(new).count > 1
+    case .cleanupFirst:
+      return new.run > 0
+        && levels(new).contains {
+          $0.step.isCleanup && isUnfinished($0.step.name, inRun: new.run - 1)
+        }
+    }
+  }
+}
