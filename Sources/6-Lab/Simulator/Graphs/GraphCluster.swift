@@ -88,7 +88,8 @@ final class GraphCluster {
   func connect(_ host: String) {
     var hello = Hello(
       name: host, capacity: 99, labels: [Label("host", host), Label("role", "\(host.dropLast())")])
-    hello.capabilities = Capabilities(features: ["commands", "launch", "workspace"], bootId: host)
+    hello.capabilities = Capabilities(
+      features: WorkerFeature.allCases.map(\.rawValue), bootId: host)
     hello.anyHandler = true
     sessions[host] = ClientCommands.session(
       of: apply(.openSession, OpenSessionRequest(hello: hello).encoded()))
