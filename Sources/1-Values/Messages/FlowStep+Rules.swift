@@ -6,6 +6,14 @@ extension Job {
 
   /// Whether the job's process settings apply to a command: its own, or those of its steps.
   public var runsCommands: Bool { isCommand || hasStepCommands }
+
+  /// The steps with their edition's defaults, and with all the steps that they wait for in `needs`.
+  public var plannedSteps: [FlowStep] {
+    let job = withEditionDefaults
+    return job.steps.withImpliedNeeds { step in
+      step.needs.isEmpty || job.cleanupScope == .run && step.when == .failure && !step.undoesNothing
+    }
+  }
 }
 
 extension FlowStep {
@@ -25,7 +33,19 @@ extension FlowStep {
   /// Whether the step still runs after another step has failed.
   public var isCleanup: Bool { when == .failure || when == .always }
 
-  /// The parsed `for_each`, or nil if it is empty or invalid.
+  /// The output that the step fans out over, if `for_each` is `/outputs/STEP/NAME`.
+  public var listOutput: (step: String, name: String)? {
+    guard forEach.utf8.starts(with: "/outputs/".utf8) else { return nil }
+    let path = JSONCursor.steps(ofPointer: forEach).map { String(decoding: $0, as: UTF8.self) }
+    return path.count == 3 ? (path[1], path[2]) : nil
+  }
+
+  /// The step whose result or output has the list of `for_each`.
+  public var listStep: String? {
+    if case .result(let step, _) = listSource { step } else { listOutput?.step }
+  }
+
+  /// The parsed `for_each`, or nil if it is empty, invalid or points to an output.
   public var listSource: ListSource? {
     guard forEach.utf8.first == UInt8(ascii: "/") else { return nil }
     let path = JSONCursor.steps(ofPointer: forEach)
@@ -36,11 +56,11 @@ extension FlowStep {
 }
 
 extension [FlowStep] {
-  /// The steps, each of which also needs the step whose result it fans out over.
+  /// The steps, each of which also needs the step that has its list.
   private var withListNeeds: [FlowStep] {
     var steps = self
     for (index, step) in enumerated() {
-      if case .result(let source, _) = step.listSource, !step.needs.contains(source) {
+      if let source = step.listStep, !step.needs.contains(source) {
         steps[index].needs.append(source)
       }
     }
@@ -50,10 +70,13 @@ extension [FlowStep] {
   /// The steps with their implicit dependencies added to `needs`. A cleanup step without `needs` needs
   /// every ordinary step, and if it always runs, also every step that runs on failure. Steps that
   /// depend on the cleanup step are left out, so this never adds a cycle.
-  public var withImpliedNeeds: [FlowStep] {
+  public var withImpliedNeeds: [FlowStep] { withImpliedNeeds(for: \.needs.isEmpty) }
+
+  /// - Parameter waitsForAll: whether a cleanup step gets the implicit dependencies.
+  fileprivate func withImpliedNeeds(for waitsForAll: (FlowStep) -> Bool) -> [FlowStep] {
     var steps = withListNeeds
     // If two cleanup steps could each wait for the other's followers, the later one waits.
-    let open = indices.reversed().filter { self[$0].isCleanup && self[$0].needs.isEmpty }
+    let open = indices.reversed().filter { self[$0].isCleanup && waitsForAll(self[$0]) }
     guard !open.isEmpty else { return steps }
     var followers = map { step in indices.filter { steps[$0].needs.contains(step.name) } }
     func addNeeds(to index: Int, where matches: (FlowStep) -> Bool) {

@@ -1,20 +1,25 @@
 import Units
 
-/// The rules that a run follows. They are chosen when its top-level flow is opened, and hold for all
-/// its parts until it ends, even if the machine version is raised meanwhile. A requeue is a new run.
+/// The rules that a run follows. They are final once it begins or is approved, and hold for all its
+/// parts until it ends, even if the machine version is raised meanwhile. A requeue is a new run.
 ///
 /// `StateMachine+FlowRules.swift` chooses the code that applies them. `TidyTests` keeps other files from
 /// asking for a run's rules.
 enum FlowRules {
   /// The frozen rules in `Versions/Earlier/Flows`.
   case upToVersion10
-  /// The rules in `Runs/Flows`, under which a run is a *whole run*. They imply machine version 11.
+  /// From this version on, a run is a *whole run*. Its places, values and skips are frozen in the same
+  /// folder, and it shares all other rules with `current`.
+  case version11
+  /// The six rules of the manual, in `Runs/Flows`. They imply machine version 12.
   case current
 }
 
 extension FlowOptions {
   /// The rules of the execution's run. They mean nothing if it is neither a parent nor a part.
-  var flowRules: FlowRules { run == .none ? .upToVersion10 : .current }
+  var flowRules: FlowRules {
+    run == .none ? .upToVersion10 : followsSixRules ? .current : .version11
+  }
 }
 
 extension Flow {
@@ -28,9 +33,28 @@ extension ExecutionOptions {
 }
 
 extension StateMachine {
-  /// Returns the value of `FlowOptions.run` for a parent or a part, which determines its rules.
-  func runID(of id: RecordID, _ options: FlowOptions) -> RecordID {
-    flows[options.parent]?.source.options.run ?? (version.follows(.wholeRuns) ? id : .none)
+  /// Gives a new parent or part its run and its rules. A child is a run of its own for the six rules.
+  func chooseRules(of id: RecordID, _ options: inout FlowOptions) {
+    let above = flows[options.parent]?.source
+    options.run = above?.options.run ?? (version.follows(.wholeRuns) ? id : .none)
+    options.followsSixRules =
+      above.flatMap { $0.kind == .children ? nil : $0.options.followsSixRules }
+      ?? (options.run != .none && version.follows(.sixFlowRules))
+  }
+
+  /// Gives the newest rules to a run that was created before the upgrade but has not begun, because it
+  /// may be fixed to a definition that needs them.
+  func updateRules(_ options: inout FlowOptions) {
+    if options.flowRules == .version11 { chooseRules(of: options.run, &options) }
+  }
+
+  /// Gives a part that does not exist yet the rules that it will follow. Under earlier machine versions
+  /// it gets those of version 10, because the fingerprints of approvals depend on that.
+  func previewRules(_ options: inout FlowOptions, below id: RecordID) {
+    var above = flows[id]?.source.options
+    if executions.slot(of: id).map({ executions[$0].isFixed }) == false { above = nil }
+    guard version.follows(.sixFlowRules), above?.flowRules ?? .current == .current else { return }
+    (options.run, options.followsSixRules) = (RecordID(.max), true)
   }
 }
 
@@ -47,6 +71,10 @@ extension FlowOptions {
   var protectsCleanup: Bool { flowRules != .upToVersion10 }
   /// Whether an alert about the run gives the run's own state as the reason when a part has expired.
   var reportsOwnState: Bool { flowRules != .upToVersion10 }
+  /// Whether a condition can compare two values, and sub-flows, items and hosts return outputs.
+  var passesAllValues: Bool { flowRules == .current }
+  /// Whether a failure reaches the cleanup steps of nested flows, and a sub-flow can be retried.
+  var endsAsOneRun: Bool { flowRules == .current }
 }
 
 extension ExecutionOptions {

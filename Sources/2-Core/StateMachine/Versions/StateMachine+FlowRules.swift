@@ -10,7 +10,7 @@ extension StateMachine {
   func waitReasonByRules(ofFlow slot: Int32) -> Admission.WaitReason? {
     let id = executions[slot].id
     return switch flows[id]?.flowRules {
-    case .current: waitReason(ofFlow: slot)
+    case .current, .version11: waitReason(ofFlow: slot)
     case .upToVersion10, nil: waitReasonUpToVersion10(ofFlow: slot)
     }
   }
@@ -18,7 +18,7 @@ extension StateMachine {
   mutating func queueFlowByRules(_ slot: Int32, _ output: inout ApplyOutput) {
     let id = executions[slot].id
     switch flows[id]?.flowRules {
-    case .current: queueFlow(slot, &output)
+    case .current, .version11: queueFlow(slot, &output)
     case .upToVersion10, nil: queueFlowUpToVersion10(slot, &output)
     }
   }
@@ -26,7 +26,7 @@ extension StateMachine {
   mutating func advanceByRules(flow id: RecordID, _ budget: inout Int, _ output: inout ApplyOutput)
   {
     switch flows[id]?.flowRules {
-    case .current:
+    case .current, .version11:
       advance(flow: id, &budget, &output)
       resolveDeadlock(of: id, &output)
     case .upToVersion10: advanceUpToVersion10(flow: id, &budget, &output)
@@ -38,27 +38,64 @@ extension StateMachine {
     _ slot: Int32, _ source: Flow.Source, _ budget: inout Int, _ output: inout ApplyOutput
   ) -> String? {
     switch source.options.flowRules {
-    case .current: planMembers(slot, source, &budget, &output)
+    case .current, .version11: planMembers(slot, source, &budget, &output)
     case .upToVersion10: planMembersUpToVersion10(slot, source, &budget, &output)
     }
   }
 
   func plannedMembersByRules(of slot: Int32, _ source: Flow.Source) -> [FlowMember] {
     switch source.options.flowRules {
-    case .current: plannedMembers(of: slot, source)
+    case .current, .version11: plannedMembers(of: slot, source)
     case .upToVersion10: plannedMembersUpToVersion10(of: slot, source)
+    }
+  }
+
+  mutating func readyMembersByRules(
+    of id: RecordID, remaining: [FlowStep.When]? = nil, _ output: inout ApplyOutput
+  ) -> [Int] {
+    switch flows[id]?.flowRules {
+    case .current: readyMembers(of: id, remaining: remaining, &output)
+    case .version11: readyMembersInVersion11(of: id, remaining: remaining, &output)
+    case .upToVersion10: readyMembersUpToVersion10(of: id, remaining: remaining, &output)
+    case nil: []
+    }
+  }
+
+  // MARK: A run has a site
+
+  mutating func openSiteByRules(of id: RecordID, _ output: inout ApplyOutput) {
+    switch flows[id]?.flowRules {
+    case .current: openSite(of: id, &output)
+    case .version11: openSiteInVersion11(of: id, &output)
+    case .upToVersion10, nil: break
+    }
+  }
+
+  func bindingByRules(of index: Int, in id: RecordID, _ part: FlowOptions) -> RunSite {
+    switch part.flowRules {
+    case .current: binding(of: index, in: id, part)
+    case .version11: bindingInVersion11(of: index, in: id, following: part.siteOwner)
+    case .upToVersion10: RunSite()
+    }
+  }
+
+  func lostHostActionByRules(for slot: Int32, _ index: Int, _ part: FlowOptions) -> LostHostAction {
+    switch part.flowRules {
+    case .current: lostHostAction(for: slot, index, part)
+    case .version11:
+      mayMoveInVersion11(index, of: part.parent, following: part.siteOwner) ? .move : .wait
+    case .upToVersion10: .wait
     }
   }
 
   // MARK: A part is prepared and starts
 
-  /// In a `PlanWalk`, a parent that does not exist yet has no run, and therefore gets the earlier rules.
-  /// The fingerprints of approvals depend on that.
   func planByRules(
     _ member: FlowMember, _ index: Int, _ source: Flow.Source, _ parent: LiveExecution
   ) -> (NewExecution, String)? {
     switch source.options.flowRules {
     case .current: plan(member, index, source, parent)
+    case .version11: planInVersion11(member, index, source, parent)
     case .upToVersion10: planUpToVersion10(member, index, source, parent)
     }
   }
@@ -68,6 +105,7 @@ extension StateMachine {
   ) -> Int? {
     switch flows[id]?.flowRules {
     case .current: createMember(index, of: id, needsRoom: needsRoom, &output)
+    case .version11: createMemberInVersion11(index, of: id, needsRoom: needsRoom, &output)
     case .upToVersion10: createMemberUpToVersion10(index, of: id, needsRoom: needsRoom, &output)
     case nil: nil
     }
@@ -75,7 +113,7 @@ extension StateMachine {
 
   func shareRunByRules(with new: NewExecution, _ options: inout FlowOptions) {
     switch options.flowRules {
-    case .current: shareRun(with: new, &options)
+    case .current, .version11: shareRun(with: new, &options)
     case .upToVersion10: break
     }
   }
@@ -83,14 +121,34 @@ extension StateMachine {
   mutating func noteHostByRules(of slot: Int32, session: Int, _ output: inout ApplyOutput) {
     switch executions[slot].options.flow?.flowRules {
     case .current: noteHost(of: slot, session: session, &output)
+    case .version11: noteHostInVersion11(of: slot, session: session, &output)
     case .upToVersion10, nil: break
+    }
+  }
+
+  func addValuesByRules(for slot: Int32, to grant: inout Grant) {
+    switch executions[slot].options.flow?.flowRules {
+    case .current: addValues(for: slot, to: &grant)
+    case .version11, .upToVersion10: addOutputsInVersion11(for: slot, to: &grant)
+    case nil: break
+    }
+  }
+
+  /// Fills in what an item of the flow `id` gets unless it has values of its own.
+  func addValuesByRules(toItem item: inout NewExecution, of id: RecordID) {
+    switch flows[id]?.flowRules {
+    case .current: _ = addValues(toParametersOf: &item)
+    case .version11:
+      addParametersInVersion11(ofFlow: id, to: &item)
+      _ = addOutputsInVersion11(toParametersOf: &item)
+    case .upToVersion10, nil: _ = addOutputsInVersion11(toParametersOf: &item)
     }
   }
 
   func resultPageByRules(for slot: Int32, from first: Int? = nil) -> ResultPage? {
     let id = executions[slot].id
     return switch flows[id]?.flowRules ?? executions[slot].options.flowRulesAsPart {
-    case .current: resultPage(for: slot, from: first)
+    case .current, .version11: resultPage(for: slot, from: first)
     case .upToVersion10: resultPageUpToVersion10(for: slot, from: first)
     case nil: nil
     }
@@ -102,14 +160,14 @@ extension StateMachine {
   mutating func cancelByRules(deletedWithModule slot: Int32, _ output: inout ApplyOutput) {
     let id = executions[slot].id
     switch flows[id]?.flowRules {
-    case .current: finish(slot, .cancelled, reason: FlowReason.moduleDeleted, &output)
+    case .current, .version11: finish(slot, .cancelled, reason: FlowReason.moduleDeleted, &output)
     case .upToVersion10, nil: cancel(slot, .jobDeleted, &output)
     }
   }
 
   func owesCleanupByRules(_ id: RecordID) -> Bool {
     switch flows[id]?.flowRules {
-    case .current: owesCleanup(id)
+    case .current, .version11: owesCleanup(id)
     case .upToVersion10, nil: false
     }
   }
@@ -120,7 +178,7 @@ extension StateMachine {
   ) -> Bool {
     let id = executions[slot].id
     return switch flows[id]?.flowRules {
-    case .current: interceptEnd(slot, state, reason, last: last, &output)
+    case .current, .version11: interceptEnd(slot, state, reason, last: last, &output)
     case .upToVersion10, nil: false
     }
   }
@@ -131,7 +189,8 @@ extension StateMachine {
     fromFailedAttempt result: Bytes, of part: FlowOptions, _ output: inout ApplyOutput
   ) {
     switch part.flowRules {
-    case .current: takeLists(from: result, ofStep: part.step, .failed, in: part.parent, &output)
+    case .current, .version11:
+      takeLists(from: result, ofStep: part.step, .failed, in: part.parent, &output)
     case .upToVersion10: break
     }
   }
@@ -140,7 +199,7 @@ extension StateMachine {
     _ live: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
   ) -> Bool {
     switch flows[live.id]?.flowRules {
-    case .current: keepEndedParent(live, state, &output)
+    case .current, .version11: keepEndedParent(live, state, &output)
     case .upToVersion10: keepEndedParentUpToVersion10(live, state, &output)
     case nil: false
     }
@@ -151,7 +210,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     switch flows[live.id]?.flowRules ?? live.options.flowRulesAsPart {
-    case .current: leaveFlows(live, &ended, result: result, &output)
+    case .current, .version11: leaveFlows(live, &ended, result: result, &output)
     case .upToVersion10: leaveFlowsUpToVersion10(live, &ended, result: result, &output)
     case nil: break
     }

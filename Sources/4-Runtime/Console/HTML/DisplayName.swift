@@ -22,6 +22,7 @@ enum DisplayName {
     "FINAL_EXIT_CODE": "Non-retryable exit code", "FLOW_ENDED": "Parent ended",
     "HOST_AWAY": "Host offline", "NOT_TO_BE_RETRIED": "Non-retryable error",
     "LIST_TOO_LONG": "List too long", "NOT_A_LIST": "Not a list",
+    "OUTPUT_AMBIGUOUS": "Ambiguous output", "HOST_UNSUITABLE": "Host cannot run the job",
     "OUTPUT_MISSING": "Output missing", "OUTPUT_DENIED": "Output of another module",
     "NO_HOSTS": "Not enough matching hosts", "OUTPUT_LIMIT": "Output limit exceeded",
     "POISONED": "Too many attempts were lost or ran out of memory",

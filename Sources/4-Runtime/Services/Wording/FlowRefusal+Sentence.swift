@@ -17,13 +17,13 @@ extension FlowRefusal {
       "unknown parameter '\(first)': the parameters are \(names.dropFirst().joined(separator: ", "))"
     case .laterStep:
       """
-      step '\(first)' does not run before step '\(names.last ?? "")': a condition can name only the \
-      steps that its step needs, directly or indirectly
+      step '\(first)' does not run before step '\(names.last ?? "")': a step can read only from the \
+      steps that it needs, directly or indirectly
       """
     case .valueOfFanOut:
       """
-      step '\(first)' runs once for each item, so it has no outputs and no single result: add a step \
-      that collects the results of its items
+      step '\(first)' runs once for each item, so it has no single result: use its outputs, or \
+      add a step that collects the results of its items
       """
     case .tooManyResults:
       "a condition can test the results of at most \(limit) steps: add a step that combines them"
@@ -53,6 +53,15 @@ extension FlowRefusal {
       "step '\(first)' is not a cleanup step: set its 'when' to failure or always, or remove 'undoes'"
     case .cannotUndo:
       "step '\(first)' cannot undo '\(names.last ?? "")': name an ordinary step that it depends on"
+    case .badInput:
+      """
+      invalid source '\(names.last ?? "")' for input '\(first)': use outputs.STEP.NAME, params.NAME or \
+      payload.PATH, or item or item.PATH in a step with forEach
+      """
+    case .notFailed:
+      "cannot treat '\(first)' as done, because it has not failed in this run: name a failed step"
+    case .lacksApproval:
+      "cannot treat '\(first)' as done, because it needs an approval that it has not got: run it again"
     case .planChanged:
       """
       execution \(first) has been requeued in the meantime, or the parts that would run differ from \
@@ -76,8 +85,8 @@ extension FlowRefusal {
       "this field is not allowed on a child: set it on the flow's top-level execution"
     case .badListPointer:
       """
-      invalid pointer '\(first)': use /payload/KEY for a list in the payload, or /results/STEP/KEY \
-      for a list in the result of an earlier step
+      invalid pointer '\(first)': use /payload/KEY for a list in the payload, /results/STEP/KEY \
+      for a list in the result of an earlier step, or /outputs/STEP/NAME for one of its outputs
       """
     case .listOfFanOut:
       """

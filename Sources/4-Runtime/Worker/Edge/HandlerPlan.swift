@@ -129,7 +129,7 @@ struct HandlerPlan: Sendable {
       start.writable = try openWorkspace(for: start, warnings: &warnings).map { [$0] } ?? []
       variables["CARILLON_WORKSPACE_LOST"] = warnings.isEmpty ? nil : "1"
       let path = start.writable.first ?? "\(scratch)/\(HandlerPlan.work)"
-      variables["CARILLON_WORKSPACE"] = path
+      variables["CARILLON_WORKSPACE"] = launch.outsideWorkspace ? nil : path
       if start.directoryIsHome { (start.directory, start.directoryIsHome) = (path, false) }
     }
     if case .script = program {

@@ -52,12 +52,13 @@ extension FieldTable<Job> {
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
     field.check = { job, path throws(Refusal) in
-      try FlowCheck.steps(of: job, path, at: VersionRule.stepsOnHosts.since.rawValue)
+      try FlowCheck.steps(of: job, path, at: VersionRule.sixFlowRules.since.rawValue)
     }
     field.earlierCheck = (
-      .stepsOnHosts,
-      { job, path, _ throws(Refusal) in
-        try FlowCheck.steps(of: job, path, at: VersionRule.flows.since.rawValue)
+      .sixFlowRules,
+      { job, path, version throws(Refusal) in
+        try FlowCheck.steps(
+          of: job, path, at: min(version, VersionRule.stepsOnHosts.since.rawValue))
       }
     )
     return field

@@ -26,7 +26,9 @@ enum JobValidation {
     if version.follows(.parameters) {
       try LaunchCheck.parameters(of: job, "\(path).payload_schema")
     }
-    if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, "\(path).steps") }
+    if version.follows(.wholeRuns) {
+      try FlowCheck.stepSettings(of: job, "\(path).steps", at: version)
+    }
     if version.follows(.oneDefinitionLanguage) {
       try Listener.check(job, at: version) { "\(path).\($0)" }
     }

@@ -22,29 +22,6 @@ extension StateMachine {
     new.payload = found.addingDefaults(to: new.payload, contentType: new.contentType)
   }
 
-  /// Completes a job step's own payload or item with the run's values, for the parameters that both the
-  /// step's job and an enclosing flow declare. They would otherwise fall back to the job's defaults.
-  func addParameters(ofFlow id: RecordID, to new: inout NewExecution) {
-    guard let own = new.version.flatMap({ parameters(ofVersion: $0) }),
-      let source = flows[id]?.source,
-      let given = JobParameters.members(of: new.payload),
-      let values = own.values(in: source.payload)
-    else { return }
-    var (names, id) = ([String](), id)
-    while let outer = flows[id]?.source, outer.kind != .children,
-      let parent = parentExecution(of: id)
-    {
-      if outer.kind == .steps { names += parameters(ofVersion: parent.version)?.names ?? [] }
-      id = outer.options.parent
-    }
-    let shared = own.names.filter(names.contains).compactMap { name in
-      values.value(named: name).map { JSON.Member(name, $0) }
-    }
-    if !shared.isEmpty {
-      new.payload = Bytes(JSON.object(given.addingMissing(shared)).encoded.utf8)
-    }
-  }
-
   /// For a live step with `for_each`, returns what its items inherit, and the names that they set.
   package func itemValues(of execution: String) -> (inherited: [UInt8], own: Set<String>)? {
     guard let id = RecordID(text: execution), let flow = flows[id], flow.source.kind == .items,
@@ -52,8 +29,7 @@ extension StateMachine {
     else { return nil }
     var item = NewExecution(job: step.job)
     (item.version, item.options.flow) = (step.version, flow.source.options)
-    if flow.source.options.inheritsParameters { addParameters(ofFlow: id, to: &item) }
-    _ = addOutputs(toParametersOf: &item)
+    addValuesByRules(toItem: &item, of: id)
     let all = flow.members + flow.source.options.plan
     return (item.payload, Set(all.flatMap { JobParameters.members(of: $0.input) ?? [] }.map(\.key)))
   }
@@ -80,9 +56,10 @@ extension StateMachine {
 
   /// Returns the schemas of the flows with parameters that have passed their payload on to an execution
   /// of another job. A flow has no attempt in which its own values could be validated.
-  func flowParameterSchemas(of slot: Int32) -> [Bytes] {
+  /// - Parameter hasAddedValues: whether the payload has members that the flows' schemas may not allow.
+  func flowParameterSchemas(of slot: Int32, hasAddedValues: Bool = false) -> [Bytes] {
     var (part, schemas) = (executions[slot], [Bytes]())
-    var overrides: [JSON.Member]?
+    var overrides: [JSON.Member]? = hasAddedValues ? [] : nil
     while let options = part.options.flow, let index = options.memberIndex,
       let member = flows[options.parent]?.members.dropFirst(index).first,
       member.kind != .children,
@@ -105,7 +82,7 @@ extension StateMachine {
 
 extension JobParameters {
   /// Returns a schema for the values that a step inherits if it has these values of its own.
-  fileprivate func schema(without own: [JSON.Member]) -> Bytes {
+  func schema(without own: [JSON.Member]) -> Bytes {
     let root = (try? JSON(parsing: source))?.objectMembers ?? []
     let inherited = (root.value(named: "properties")?.objectMembers ?? []).filter {
       own.value(named: $0.key) == nil

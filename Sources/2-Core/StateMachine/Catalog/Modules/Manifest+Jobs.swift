@@ -71,7 +71,9 @@ extension Manifest {
     if version.follows(.parameters) {
       try LaunchCheck.parameters(of: job, item.field("payloadSchema"))
     }
-    if version.follows(.wholeRuns) { try FlowCheck.stepSettings(of: job, item.field("steps")) }
+    if version.follows(.wholeRuns) {
+      try FlowCheck.stepSettings(of: job, item.field("steps"), at: version)
+    }
     if version.follows(rule) {
       try Listener.check(job, at: version) { item.field(JobKeys.camelCase($0)) }
     }

@@ -40,6 +40,8 @@ public struct Grant: Hashable, Sendable {
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
   var collectsOutputs = false
+  var isOutsideWorkspace = false
+  var inheritedValues: [InheritedValues] = []
   /// The values of `Lease.uncountedAttempts` and `Lease.maxResultBytes`.
   var uncounted: UInt16 = 0
   var resultLimit: UInt32 = 0

@@ -73,6 +73,10 @@ extension Rendering {
         (lease.parent, lease.step, lease.run) = (text(flow.parent), flow.step, text(flow.run))
         (lease.host, lease.item) = (flow.targetHost, flow.item)
         if grant.collectsOutputs { lease.launch.orEmpty.collectOutputs = true }
+        if lease.launch?.workspace == true {
+          lease.launch?.outsideWorkspace = grant.isOutsideWorkspace
+        }
+        lease.launch?.inheritedValues = grant.inheritedValues
         if let outcome = grant.results?.value.outcome { lease.runOutcome = state(outcome) }
         // Workers of release 0.3.0 know neither field, but they pass this environment on.
         for variable in lease.partVariables {

@@ -119,7 +119,7 @@ extension StateMachine {
     if !flows.isEmpty {
       grant.results = resultPageByRules(for: slot).map(Boxed.init)
       grant.workspace = sharedWorkspace(of: slot).map(Boxed.init)
-      addOutputs(for: slot, to: &grant)
+      addValuesByRules(for: slot, to: &grant)
     }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact

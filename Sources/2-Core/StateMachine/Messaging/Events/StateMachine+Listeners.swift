@@ -68,6 +68,7 @@ extension StateMachine {
     if tracksRequester(of: job) { new.principal = event.principal }
     if let inherited = event.requesters { new.otherRequesters = inherited.value }
     if count != nil { new.dedupKey = event.dedupKey }
+    if access.isOn, hasFlow(job: job) { limitSender(of: event, &new) }
     return new
   }
 

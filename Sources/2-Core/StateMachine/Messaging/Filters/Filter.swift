@@ -91,7 +91,7 @@ struct Filter: Sendable, Hashable {
   /// errors.
   init(
     parsing text: String, fields: [Field], readsShortNames: Bool = false,
-    comparesBytes: Bool = false, at path: String = "filter"
+    comparesBytes: Bool = false, referenceFields: [String] = [], at path: String = "filter"
   ) throws(Failure) {
     guard text.utf8.count <= Filter.maxBytes else {
       throw .field(
@@ -100,6 +100,7 @@ struct Filter: Sendable, Hashable {
     }
     var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames, at: path)
     if comparesBytes { parser.comparesBytes = true }
+    parser.referenceFields = referenceFields
     expression = try parser.parse()
     terms = parser.terms
     payloadPaths = PayloadPaths(parser.payloadTerms)

@@ -4,13 +4,7 @@ import Units
 extension FilterParser {
   /// Parses the rest of a term after the word `payload`.
   mutating func payloadTerm(bit: UInt64) throws(Failure) -> PayloadTerm {
-    var path: [PayloadTerm.Step] = []
-    while let step = try step() {
-      path.append(step)
-      guard path.count <= PayloadTerm.maxSteps else {
-        throw refuse("the path is too long: the limit is \(PayloadTerm.maxSteps) keys and indexes")
-      }
-    }
+    let path = try steps()
     skipSpace()
     let op = try self.op()
     skipSpace()
@@ -18,9 +12,43 @@ extension FilterParser {
       return PayloadTerm(path: path, op: op, value: .string(text[...]), text: text, bit: bit)
     }
     let word = Bytes(bytes[position...].prefix(while: FilterParser.isPlain))
+    if let other = reference() {
+      return PayloadTerm(
+        path: path, op: op, value: .string(word[...]), text: word, bit: bit, other: other)
+    }
     let value = try value(ofWord: word, op)
     position += word.count
-    return PayloadTerm(path: path, op: op, value: value, text: word, bit: bit)
+    let isVariable =
+      !referenceFields.isEmpty && word.count > 1 && word[0] == UInt8(ascii: "$")
+      && !(UInt8(ascii: "0")...UInt8(ascii: "9")).contains(word[1])
+    return PayloadTerm(
+      path: path, op: op, value: value, text: word, bit: bit, other: isVariable ? [] : nil)
+  }
+
+  mutating func steps() throws(Failure) -> [PayloadTerm.Step] {
+    var path: [PayloadTerm.Step] = []
+    while let step = try step() {
+      path.append(step)
+      guard path.count <= PayloadTerm.maxSteps else {
+        throw refuse("the path is too long: the limit is \(PayloadTerm.maxSteps) keys and indexes")
+      }
+    }
+    return path
+  }
+
+  /// Parses a word such as `params.version`, if the next word is one.
+  private mutating func reference() -> [PayloadTerm.Step]? {
+    let start = position
+    for field in referenceFields where bytes[start...].starts(with: field.utf8) {
+      position += field.utf8.count
+      if let path = try? steps(), !path.isEmpty,
+        bytes[position...].first.map(FilterParser.isPlain) != true
+      {
+        return [.key(Bytes(field.utf8))] + path
+      }
+      position = start
+    }
+    return nil
   }
 
   private func value(ofWord word: Bytes, _ op: Filter.Operator) throws(Failure)

@@ -10,6 +10,8 @@ struct FilterParser {
   /// Whether text is compared byte by byte. Filters over events and workers must be, because apply
   /// evaluates them.
   var comparesBytes: Bool
+  /// The fields that the right side of a term may name.
+  var referenceFields: [String] = []
   var position = 0
   private(set) var terms: [Filter.Term] = []
   private(set) var payloadTerms: [PayloadTerm] = []

@@ -25,6 +25,9 @@ struct PayloadTerm: Sendable, Hashable {
   var text: Bytes
   /// The bit that represents this term in a set of terms.
   var bit: UInt64
+  /// In a step's condition, the field and the path that the unquoted right side names instead of a value.
+  /// It is empty if that side is a shell variable.
+  var other: [Step]?
 
   /// Compares the term with a complete value. `found` is nil for an array or an object. The running
   /// time depends only on the length of the term.

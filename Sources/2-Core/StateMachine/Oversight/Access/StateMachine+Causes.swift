@@ -12,6 +12,19 @@ extension StateMachine {
     return flow.undeclaredValue(in: payload) == nil ? [] : names
   }
 
+  /// Keeps an event's undeclared values from the jobs of a listener's steps, unless its sender could
+  /// have passed them directly.
+  func limitSender(of event: EventRecord, _ new: inout NewExecution) {
+    guard version.follows(.sixFlowRules), event.source != StateMachine.systemSource else { return }
+    let (rights, steps) = (
+      access.rights(of: event.principal), flowDefinition(of: new.job)?.steps ?? []
+    )
+    guard jobsOfSteps(steps).contains(where: { !rights.has(.operator, over: target(ofJob: $0)) })
+    else { return }
+    new.options.flow = new.options.flow ?? FlowOptions()
+    new.options.flow?.hasLimitedSender = true
+  }
+
   /// Returns a step that nobody has permitted. This repeats the check when a run begins, because the
   /// steps, and the jobs that their names refer to, may have changed since the request.
   func forbiddenStep(ofRun live: LiveExecution) -> FailedPart? {

@@ -26,6 +26,29 @@ extension StateMachine {
     notificationState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
   }
 
+  /// Makes a requeued run wait for approval if it repeats work that came after approved steps. The
+  /// strictest of all rules applies.
+  @inline(never)
+  mutating func askForApprovalOfGates(
+    _ live: inout LiveExecution, _ new: NewExecution, _ output: inout ApplyOutput
+  ) {
+    let rules = (new.options.flow?.gates ?? []).compactMap { id in
+      jobs.slot(of: id).flatMap { requestRules(of: $0)?.approval }
+    }
+    guard !rules.isEmpty else { return }
+    let (isForAdmins, notSelf) = (
+      rules.contains { $0.by == .admin }, rules.contains(where: \.notSelf)
+    )
+    if var own = live.options.approval {
+      (own.role, own.notSelf) = (isForAdmins ? .admin : own.role, own.notSelf || notSelf)
+      live.options.approval = own
+    } else {
+      var rule = Approval(by: isForAdmins ? .admin : .operator)
+      (rule.notSelf, rule.expiresAfter) = (notSelf, rules.compactMap(\.expiresAfter).min())
+      askForApproval(of: &live, under: rule, by: new.principal, and: new.otherRequesters, &output)
+    }
+  }
+
   /// Records that the payload was replaced, so that an approval of the earlier payload is refused.
   func reviseApproval(of live: inout LiveExecution, by requester: String) {
     guard var state = live.options.approval else { return }
@@ -123,10 +146,14 @@ extension StateMachine {
     guard let slot = RecordID(text: text).flatMap({ executions.slot(of: $0) }) else {
       return CommandScope([])
     }
-    let target = jobs.directory.target(of: jobs[job: executions[slot].job].id)
     var role = executions[slot].options.approval?.role
     if version.follows(.syncing), role != .admin { role = .approver }
-    return CommandScope([.init(kind: .execution, name: text, target: target, role: role)])
+    let (job, gates) = (executions[slot].job, executions[slot].options.flow?.gates ?? [])
+    let own = gates.isEmpty || requestRules(of: job)?.approval != nil ? [jobs[job: job].id] : []
+    return CommandScope(
+      (own + gates).map {
+        .init(kind: .execution, name: text, target: jobs.directory.target(of: $0), role: role)
+      })
   }
 
   /// Only an admin may weaken a job's approval rule. Otherwise an operator could remove the rule

@@ -135,6 +135,7 @@ extension StateMachine {
     if case .some = jobs[version: ruling].definition.policy.requests {
       applyRequestRules(of: ruling, to: &live, &new, &output)
     }
+    if new.origin == .requeue { askForApprovalOfGates(&live, new, &output) }
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }

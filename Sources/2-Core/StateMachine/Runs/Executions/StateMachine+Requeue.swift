@@ -46,7 +46,7 @@ extension StateMachine {
       if version.follows(.plannedRequeues) {
         plans[index] = try planRequeue(
           of: source, as: &new, kept: kept[index]?.definition, after: latest[source.execution],
-          command)
+          command, by: principal)
       }
       if !source.onlyHosts.isEmpty { leaveOutOtherHosts(of: source, in: &new) }
       planned.append(new)

@@ -26,6 +26,9 @@ struct Flow: Sendable {
 
   /// The part of a flow that changes often.
   struct Progress: Sendable, Hashable {
+    /// More retries than any step may have.
+    static let noRetries = 10_000
+
     var stage = Stage.waiting
     /// When the flow is next advanced, or `distantFuture` if it waits for a member to end.
     var wake = Instant.distantFuture
@@ -37,6 +40,7 @@ struct Flow: Sendable {
     /// Whether the parent's records were deleted before its children had ended.
     var isDeleted = false
     var wave = 0
+    /// When the current wave starts, or the latest retry of a flow of steps.
     var waveStart = Instant.epoch
     var hostCheck = Instant.epoch
     /// The total size of the flow and all flows below it. Only the top-level flow tracks it.
@@ -60,10 +64,13 @@ struct Flow: Sendable {
     var held = HeldLimits()
     /// The window scopes in which a part of the run has started.
     var startedIn: [UInt64] = []
+    /// The retries that a sub-flow has used, or `noRetries` once it has been cancelled. It is set from
+    /// machine version 12 on.
+    var retries = 0
 
     fileprivate var hasVersion11Fields: Bool {
       held != HeldLimits() || !startedIn.isEmpty || line.variant != 0
-        || site != RunSite() || stop != nil
+        || site != RunSite() || stop != nil || retries > 0
     }
   }
 
@@ -153,6 +160,7 @@ extension Flow.Progress {
     for number in [line.variant, line.key, held.key] { record.number(number) }
     record.claims(held.pools)
     record.numbers(startedIn)
+    if retries > 0 { record.number(retries) }
     return record.bytes
   }
 
@@ -175,6 +183,7 @@ extension Flow.Progress {
     }
     (line.variant, line.key, held.key) = (record.number(), record.number(), record.number())
     (held.pools, startedIn) = (record.claims(), record.numbers())
+    if !record.isAtEnd { retries = record.count() }
   }
 }
 

@@ -7,11 +7,11 @@ extension FlowCheck {
 
   /// Validates the conditions and the own settings of steps, after the rest of the job is known to be
   /// valid.
-  static func stepSettings(of job: Job, _ path: String) throws(Refusal) {
+  static func stepSettings(of job: Job, _ path: String, at version: UInt32) throws(Refusal) {
     let isManifest = path.utf8.starts(with: "manifest/".utf8)
     let parameters = job.steps.isEmpty ? [] : job.parameters?.names ?? []
     var (bytes, earlier) = (0, [String: Set<String>]())
-    for step in try ordered(job.steps.withImpliedNeeds, path) {
+    for step in try ordered(job.plannedSteps, path) {
       earlier[step.name] = step.needs.reduce(Set(step.needs)) { $0.union(earlier[$1] ?? []) }
     }
     for (index, step) in job.steps.enumerated() {
@@ -19,9 +19,15 @@ extension FlowCheck {
       let options = isManifest ? "launcherOptions" : "launcher_options"
       _ = try Bounds.check(
         span: step.retryDelay, key(isManifest ? "retryDelay" : "retry_delay"), maxDuration)
-      try condition(
-        of: step, in: job, after: earlier[step.name] ?? [], parameters, key("condition"))
-      if !step.forEach.isEmpty, step.mentionsOutputFile {
+      let reader = Reader(
+        step: step, job: job, earlier: earlier[step.name] ?? [], parameters: parameters,
+        hasSixRules: version.follows(.sixFlowRules))
+      try reader.checkCondition(key("condition"))
+      try reader.checkInputs(key("inputs"))
+      if case .unrecognized(let value) = step.retryScope {
+        throw .unknownValue(key("retry_scope"), value: value)
+      }
+      if !reader.hasSixRules, !step.forEach.isEmpty, step.mentionsOutputFile {
         throw .flow(FlowRefusal(.valueOfFanOut, key("command"), names: [step.name]))
       }
       let settings = [
@@ -52,32 +58,76 @@ extension FlowCheck {
       throw .tooMany(field, count: secrets, maximum: maxSecrets)
     }
   }
+}
 
-  private static func condition(
-    of step: FlowStep, in job: Job, after earlier: Set<String>, _ parameters: [String],
-    _ field: String
-  ) throws(Refusal) {
+/// Checks the values that a step names in its condition and its inputs.
+private struct Reader {
+  static let maxInputs = 64
+
+  let step: FlowStep
+  let job: Job
+  /// The steps that the step depends on, and the parameters of its job.
+  let earlier: Set<String>
+  let parameters: [String]
+  let hasSixRules: Bool
+
+  func checkCondition(_ field: String) throws(Refusal) {
     guard !step.condition.isEmpty else { return }
-    func refusal(_ rule: FlowRefusal.Rule, _ names: [String]) -> Refusal {
-      .flow(FlowRefusal(rule, field, names: names))
-    }
     try Bounds.check(text: step.condition, field, StepCondition.maxBytes)
     if step.condition.utf8.contains(0) { throw .badLaunch(field, rule: .nul, text: "") }
-    guard let parsed = try? StepCondition(parsing: step.condition), !parsed.isEmpty,
-      parsed[.outputs].allSatisfy({ $0.path.count == 2 && !$0.key(at: 1).isEmpty })
-    else { throw refusal(.badCondition, [step.condition]) }
-    for name in parsed[.params].map({ $0.key(at: 0) }) where !parameters.contains(name) {
-      throw refusal(.unknownParameter, [name] + parameters)
-    }
-    for name in (parsed[.results] + parsed[.outputs]).map({ $0.key(at: 0) }) {
-      guard let other = job.steps.first(where: { $0.name == name }) else {
-        throw refusal(.unknownStep, [name] + job.steps.map(\.name))
-      }
-      guard earlier.contains(name) else { throw refusal(.laterStep, [name, step.name]) }
-      guard other.forEach.isEmpty else { throw refusal(.valueOfFanOut, [name]) }
-    }
-    guard Set(parsed[.results].map { $0.key(at: 0) }).count <= StepCondition.maxResults else {
+    guard let parsed = try? StepCondition(parsing: step.condition, comparesValues: hasSixRules),
+      !parsed.isEmpty, !parsed.comparesWithVariable, parsed.sources.allSatisfy(Self.isComplete)
+    else { throw .flow(FlowRefusal(.badCondition, field, names: [step.condition])) }
+    for source in parsed.sources { try check(source, field) }
+    guard Set(parsed.sources.compactMap(\.resultStep)).count <= StepCondition.maxResults else {
       throw .flow(FlowRefusal(.tooManyResults, field, limit: StepCondition.maxResults))
     }
   }
+
+  func checkInputs(_ field: String) throws(Refusal) {
+    guard step.inputs.count <= Self.maxInputs else {
+      throw .tooMany(field, count: step.inputs.count, maximum: Self.maxInputs)
+    }
+    for input in step.inputs {
+      try Bounds.check(text: input.key, field, 64)
+      try Bounds.check(text: input.value, field, 512)
+      guard LauncherCheck.isIdentifier(input.key, allowsCapitals: true) else {
+        throw .badLaunch(field, rule: .variableName, text: input.key)
+      }
+      guard let source = ValueSource(parsing: input.value), Self.isComplete(source),
+        source.field != .results, source.field != .item || !step.forEach.isEmpty
+      else { throw .flow(FlowRefusal(.badInput, field, names: [input.key, input.value])) }
+      if !step.runsJob, job.running(step: step.name).variableNames.contains(input.key) {
+        throw .badLaunch(field, rule: .parameterIsVariable, text: input.key)
+      }
+      try check(source, field)
+    }
+  }
+
+  private static func isComplete(_ source: ValueSource) -> Bool {
+    source.field != .outputs || source.path.count == 2 && !source.path.key(at: 1).isEmpty
+  }
+
+  private func check(_ source: ValueSource, _ field: String) throws(Refusal) {
+    func refusal(_ rule: FlowRefusal.Rule, _ names: [String]) -> Refusal {
+      .flow(FlowRefusal(rule, field, names: names))
+    }
+    if source.field == .params, case let name = source.path.key(at: 0), !parameters.contains(name) {
+      throw refusal(.unknownParameter, [name] + parameters)
+    }
+    guard let name = source.step else { return }
+    guard let other = job.steps.first(where: { $0.name == name }) else {
+      throw refusal(.unknownStep, [name] + job.steps.map(\.name))
+    }
+    guard earlier.contains(name) else { throw refusal(.laterStep, [name, step.name]) }
+    guard other.forEach.isEmpty || hasSixRules && source.field == .outputs else {
+      throw refusal(.valueOfFanOut, [name])
+    }
+  }
+}
+
+extension FlowStep {
+  private static let outputSearch = TextSearch(outputVariable, ignoresCase: false)
+
+  var mentionsOutputFile: Bool { Self.outputSearch.isFound(in: command) }
 }

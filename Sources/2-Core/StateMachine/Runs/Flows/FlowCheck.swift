@@ -70,7 +70,7 @@ enum FlowCheck {
       if let refusal = Names.refuse(job: step.jobName, field(path, index, "job"), at: version) {
         throw refusal
       }
-      try check(step) { field(path, index, $0) }
+      try check(step, at: version) { field(path, index, $0) }
       guard names.insert(Bytes(step.name.utf8)).inserted else {
         throw .givenTwice(field(path, index, "name"), name: step.name)
       }
@@ -85,13 +85,14 @@ enum FlowCheck {
       throw .tooLarge(path, bytes: UInt64(commandBytes), maximum: UInt64(maxCommandBytes))
     }
     for (index, step) in steps.enumerated() {
-      if case .result(let source, _) = step.listSource {
+      if let source = step.listStep {
         let key = field(path, index, separator(in: path) == "/" ? "forEach" : "for_each")
         guard names.contains(Bytes(source.utf8)) else {
           let names = [source.prefix(bytes: 255)] + steps.map(\.name)
           throw .flow(FlowRefusal(.unknownStep, key, names: names))
         }
-        if source != step.name, steps.contains(where: { $0.name == source && !$0.forEach.isEmpty })
+        if source != step.name, step.listOutput == nil,
+          steps.contains(where: { $0.name == source && !$0.forEach.isEmpty })
         {
           throw .flow(FlowRefusal(.listOfFanOut, key, names: [source]))
         }
@@ -112,7 +113,9 @@ enum FlowCheck {
   }
 
   /// Validates the fields of a step that machine version 10 added.
-  private static func check(_ step: FlowStep, field: (String) -> String) throws(Refusal) {
+  private static func check(_ step: FlowStep, at version: UInt32, field: (String) -> String)
+    throws(Refusal)
+  {
     if !step.runsJob, !step.job.isEmpty { throw .exclusive(field("command"), other: "job") }
     try LaunchCheck.command(step.command, field("command"))
     if case .unrecognized(let value) = step.when {
@@ -126,7 +129,7 @@ enum FlowCheck {
     try Bounds.check(text: step.forEach, forEach, 1_024)
     if step.forEach.isEmpty {
       if step.parallel > 0 { throw .required(forEach) }
-    } else if step.listSource == nil {
+    } else if step.listSource == nil, step.listOutput == nil || !version.follows(.sixFlowRules) {
       throw .flow(FlowRefusal(.badListPointer, forEach, names: [step.forEach]))
     }
     guard case .payload(let path) = step.listSource, !step.payload.isEmpty else { return }

@@ -5,15 +5,25 @@ import Units
 struct FlowDefinition: Sendable, Hashable {
   /// The steps, sorted so that each follows the steps that it needs.
   let steps: [FlowStep]
-  /// The same steps, with the implied needs and the order that they have from machine version 11 on.
+  /// The same steps as runs have them from machine version 11 on: with the defaults of the job's edition,
+  /// and with the implied needs and the order of that version.
   let wholeRunSteps: [FlowStep]
   /// The names of the cleanup steps that name no `needs`, and therefore wait for all other steps.
   let waitsForAll: [String]
   /// The parsed conditions, by the names of their steps.
   private(set) var conditions: [String: StepCondition] = [:]
+  /// What each step reads and visibly writes, by its name.
+  private(set) var names: [String: StepNames] = [:]
   let hasCommands: Bool
   let target: Target?
   let policy: Execution.ChildPolicy
+  /// The selector of the job's placement.
+  let selector: String
+  let mayMove: Bool
+  let inheritsValues: Bool
+  let hasStrictOutputs: Bool
+  let repeatsOnChange: Bool
+  let cleanupScope: Job.CleanupScope
 
   init?(_ job: Job) {
     guard !job.steps.isEmpty || job.target != nil || job.childPolicy != .unspecified else {
@@ -21,12 +31,54 @@ struct FlowDefinition: Sendable, Hashable {
     }
     steps = (try? FlowCheck.ordered(job.steps.withImpliedNeedsUpToVersion10)) ?? []
     waitsForAll = job.steps.filter { $0.isCleanup && $0.needs.isEmpty }.map(\.name)
-    wholeRunSteps =
-      waitsForAll.isEmpty ? steps : (try? FlowCheck.ordered(job.steps.withImpliedNeeds)) ?? []
+    wholeRunSteps = (try? FlowCheck.ordered(job.plannedSteps)) ?? []
     (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
-    for step in job.steps where !step.condition.isEmpty {
-      conditions[step.name] = try? StepCondition(parsing: step.condition)
+    let keys = job.withEditionDefaults
+    (selector, cleanupScope) = (job.placement?.required ?? "", keys.cleanupScope)
+    (mayMove, repeatsOnChange) = (keys.mayMove == true, keys.repeatOnChange == true)
+    (inheritsValues, hasStrictOutputs) = (keys.inheritValues == true, keys.strictOutputs == true)
+    for step in job.steps {
+      if !step.condition.isEmpty {
+        conditions[step.name] = try? StepCondition(
+          parsing: step.condition, isStrict: hasStrictOutputs)
+      }
+      names[step.name] = StepNames(step, conditions[step.name])
     }
+  }
+
+  subscript(step name: String) -> FlowStep { wholeRunSteps.first { $0.name == name } ?? FlowStep() }
+}
+
+/// The values that a step refers to.
+struct StepNames: Sendable, Hashable {
+  struct Input: Sendable, Hashable {
+    var name: String
+    var source: ValueSource
+  }
+
+  let command: CommandNames
+  let inputs: [Input]
+  /// The outputs that the step's inputs, condition or list name together with their writer.
+  let namedOutputs: Set<String>
+
+  init(_ step: FlowStep, _ condition: StepCondition?) {
+    command = CommandNames(step.command)
+    inputs = step.inputs.compactMap { pair in
+      ValueSource(parsing: pair.value).map { Input(name: pair.key, source: $0) }
+    }
+    let sources = inputs.map(\.source) + (condition?.sources ?? [])
+    namedOutputs = Set(
+      sources.filter { $0.field == .outputs }.map { $0.path.key(at: 1) }
+        + (step.listOutput.map { [$0.name] } ?? []))
+  }
+
+  var readsItem: Bool { inputs.contains { $0.source.field == .item } }
+}
+
+extension StateMachine {
+  /// Returns the definition that a live flow runs.
+  func definition(ofFlow id: RecordID) -> FlowDefinition? {
+    parentExecution(of: id).flatMap { jobs[version: $0.version].definition.policy.flow?.value }
   }
 }
 

@@ -93,9 +93,15 @@ enum FlowReason {
   static let branchSkipped = "BRANCH_SKIPPED"
   /// None of the steps in a cleanup step's `undoes` has started.
   static let nothingToUndo = "NOTHING_TO_UNDO"
-  /// The step's condition needs an output or a result that an earlier step did not supply.
+  /// The step needs an output or a result that an earlier step did not supply.
   static let outputMissing = "OUTPUT_MISSING"
   static let outputDenied = "OUTPUT_DENIED"
+  /// The step would receive different values of one output from steps that are not ordered.
+  static let outputAmbiguous = "OUTPUT_AMBIGUOUS"
+  /// The step's command needs the run's workspace, but the step leaves the run's host.
+  static let noWorkspace = "NO_WORKSPACE"
+  /// The member failed, and a requeue counts it as completed.
+  static let treatedAsDone = "TREATED_AS_DONE"
   /// A run was cancelled, but one of its cleanup steps did not complete.
   static let cleanupFailed = "CLEANUP_FAILED"
   static let moduleDeleted = "MODULE_DELETED"

@@ -56,13 +56,20 @@ private struct FlowListing: Sendable {
       member.rule.when == .failure, member.rule.when == .always
     )
     node.allowFailure = member.rule.allowsFailure
-    if isShown { node.outputs = member.outputs }
+    node.treatedAsDone = member.reason == FlowReason.treatedAsDone
+    if isShown {
+      (node.outputs, node.doneNote) = (member.outputs, node.treatedAsDone ? member.error : "")
+    }
     (node.wave, node.skipped) = (UInt32(clamping: member.wave), member.status == .skipped)
     node.away = member.awaySince != .epoch || member.reason == FlowReason.hostAway
     var execution = Execution(id: Rendering.text(member.execution), job: member.job)
     execution.state = node.skipped ? .cancelled : Rendering.state(member.state)
     (execution.endReason, execution.parent) = (member.reason, node.parent)
     (execution.step, execution.host) = (node.step, node.host)
+    if member.execution == .none, member.hasFailed {
+      execution.error = Rendering.explanation(
+        of: FailedPart(job: member.job, endReason: member.reason, error: member.error))
+    }
     if let live = machine?.liveExecution(member.execution) { execution = live }
     execution.attempts = []
     node.execution = isShown ? execution : Execution(state: execution.state)

@@ -72,10 +72,11 @@ struct FlowMember: Sendable, Hashable {
   var hasList = false
   /// Whether the member, or a part of it, ended without the approval that it needed.
   var isRejected = false
-  /// The beginning of the execution's error message.
+  /// The beginning of the execution's error message. A step that lacks a value has the value's name
+  /// here, and one that is treated as done has the operator's note.
   var error = ""
 
-  // The remaining fields are set from machine version 11 on.
+  // These fields are set from machine version 11 on.
 
   /// The host of the member's latest attempt, or empty if it has not started on a worker.
   var ranOn = ""
@@ -90,9 +91,16 @@ struct FlowMember: Sendable, Hashable {
   /// Whether the member is or contains a cleanup step that failed and was not allowed to.
   var hasFailedCleanup = false
 
+  /// These values are set from machine version 12 on.
+  var trace: StepTrace {
+    get { boxedTrace?.value ?? StepTrace() }
+    set { boxedTrace = newValue == StepTrace() ? nil : Boxed(newValue) }
+  }
+  var boxedTrace: Boxed<StepTrace>?
+
   fileprivate var hasVersion11Fields: Bool {
     !ranOn.isEmpty || site != nil || rule.condition != 0 || !outputs.isEmpty
-      || !matches.isEmpty || hasStarted || hasFailedCleanup
+      || !matches.isEmpty || hasStarted || hasFailedCleanup || boxedTrace != nil
   }
 
   fileprivate var isExtended: Bool {
@@ -116,7 +124,7 @@ struct FlowMember: Sendable, Hashable {
   var hasSucceeded: Bool { status == .ended && !isFailure }
   /// Whether a requeue keeps the member's outcome. A cancelled step has not had its chance to succeed.
   var isDone: Bool { hasSucceeded && state != .cancelled }
-  fileprivate var bytes: Int { input.count + outputs.textBytes }
+  fileprivate var bytes: Int { input.count + outputs.textBytes + trace.resultValues.textBytes }
   var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
 
   /// The member as it is carried over into a requeued flow.
@@ -221,7 +229,8 @@ extension RecordWriter {
     for value in [rule.allowsFailure, rule.isCommand, rule.namesNeeds] { flag(value) }
     text(rule.forEach)
     flag(member.hasList)
-    byte((member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0))
+    let mask: UInt8 = (member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0)
+    byte(member.boxedTrace == nil ? mask : mask | 4)
     text(member.error)
     guard member.hasVersion11Fields else { return }
     text(member.ranOn)
@@ -232,6 +241,7 @@ extension RecordWriter {
     number(member.matches.count)
     for value in member.matches.flatMap({ [$0.condition, $0.terms] }) { number(value) }
     for value in [member.hasStarted, member.hasFailedCleanup] { flag(value) }
+    member.boxedTrace?.value.write(to: &self)
   }
 
   mutating func members(_ members: [FlowMember]) {
@@ -268,6 +278,7 @@ extension RecordReader {
     (member.rule.condition, member.outputs) = (number(), labels())
     member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }
     (member.hasStarted, member.hasFailedCleanup) = (flag(), flag())
+    if mask & 4 != 0 { member.trace = StepTrace(from: &self) }
     return member
   }
 

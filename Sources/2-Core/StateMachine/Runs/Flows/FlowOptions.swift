@@ -45,6 +45,17 @@ struct FlowOptions: Sendable, Hashable {
   var payloadOwner = RecordID.none
   var payloadBytes = 0
 
+  // These fields are set from machine version 12 on.
+
+  /// Whether the run follows the rules of that version. See `FlowRules`.
+  var followsSixRules = false
+  /// Whether the part shares only the host of `siteOwner`, and not its workspace.
+  var sharesOnlyHost = false
+  /// Whether the sender of the run's event may choose only the values that the flow declares.
+  var hasLimitedSender = false
+  /// The jobs whose approval rules a requeued run has to satisfy, besides its own.
+  var gates: [RecordID] = []
+
   private var hasVersion11Fields: Bool { flowRules != .upToVersion10 }
 
   struct Requested: Sendable, Hashable {
@@ -103,6 +114,9 @@ struct FlowOptions: Sendable, Hashable {
     (depth, step, host) = (record.count(), record.text(), record.text())
     (policy, target) = (record.childPolicy(), record.target())
     (plan, store, request) = (record.members(), record.id(), record.blob())
+    (followsSixRules, sharesOnlyHost) = (mask & 8 != 0, mask & 16 != 0)
+    hasLimitedSender = mask & 32 != 0
+    if mask & 128 != 0 { gates = record.numbers().map { RecordID($0) } }
     guard mask & 2 != 0 else { return }
     if record.flag() {
       requested = Requested(policy: record.childPolicy(), target: record.target())
@@ -119,9 +133,11 @@ struct FlowOptions: Sendable, Hashable {
 
   func write(to record: inout RecordWriter) {
     record.id(parent)
-    let mask: UInt8 =
-      (memberIndex == nil ? 0 : 1) | (isExtended ? 2 : 0) | (hasVersion11Fields ? 4 : 0)
-    record.byte(share.outlastsDrain ? mask | 64 : mask)
+    let marks = [
+      memberIndex != nil, isExtended, hasVersion11Fields, followsSixRules, sharesOnlyHost,
+      hasLimitedSender, share.outlastsDrain, !gates.isEmpty,
+    ]
+    record.byte(marks.reversed().reduce(0) { $0 << 1 | ($1 ? 1 : 0) })
     if let memberIndex { record.number(memberIndex) }
     record.number(depth)
     record.text(step)
@@ -131,6 +147,7 @@ struct FlowOptions: Sendable, Hashable {
     record.members(plan)
     record.id(store)
     record.blob(request)
+    if !gates.isEmpty { record.numbers(gates.map(\.rawValue)) }
     guard isExtended else { return }
     record.flag(requested != nil)
     if let requested {

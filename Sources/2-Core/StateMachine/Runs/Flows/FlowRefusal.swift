@@ -44,6 +44,12 @@ public struct FlowRefusal: Hashable, Sendable {
     case resultsGone = 42
     /// `names` holds a secret that was to be deleted, and a run that pins it.
     case secretPinned = 43
+    /// `names` holds the name and the source of an input.
+    case badInput = 44
+    /// `names` holds a step that was to be treated as done.
+    case notFailed = 45
+    /// `names` holds a step that was to be treated as done.
+    case lacksApproval = 46
   }
 
   public let rule: Rule
@@ -77,9 +83,10 @@ public struct FlowRefusal: Hashable, Sendable {
       .notAList,
       .listTooLong:
       (.invalidArgument, .fieldInvalid)
-    case .cannotUndo: (.invalidArgument, .fieldInvalid)
+    case .cannotUndo, .badInput: (.invalidArgument, .fieldInvalid)
     case .planChanged: (.failedPrecondition, .versionMismatch)
-    case .childRequeued, .resultsGone: (.failedPrecondition, .fieldInvalid)
+    case .childRequeued, .resultsGone, .notFailed, .lacksApproval:
+      (.failedPrecondition, .fieldInvalid)
     case .stillEnding, .secretPinned: (.failedPrecondition, .executionLive)
     case .memoryFull: (.resourceExhausted, .quotaExceeded)
     }

@@ -22,14 +22,33 @@ extension Rendering {
     }
     execution.error = error(of: end, reason: ended.reason)
     execution.failedPart = end.failedPart
-    if let part = end.failedPart, part.error.isEmpty {
+    if let part = end.failedPart, part.error.isEmpty || part.execution.isEmpty {
       execution.failedPart?.error = explanation(of: part)
     }
   }
 
   /// Explains the failure of a part that has no error message of its own.
   static func explanation(of part: FailedPart) -> String {
-    switch part.endReason {
+    let names = part.error.split(separator: " ").map { "'\($0)'" }
+    let (value, writers) = (names.first ?? "", names.dropFirst().joined(separator: " and "))
+    return switch part.endReason {
+    case FlowReason.outputMissing where !writers.isEmpty:
+      "it needs the value \(value), which step \(writers) has not written; run that step, or if the "
+        + "value is optional, give the variable a default as in ${name:-}"
+    case FlowReason.outputMissing where !value.isEmpty:
+      "the source of its input \(value) has no value; correct the path in the step's inputs"
+    case FlowReason.outputAmbiguous where names.count > 2:
+      "steps \(writers) write different values to the output \(value), and neither needs the other; "
+        + "use two names, or choose one in the step's inputs, as in outputs.STEP.NAME"
+    case FlowReason.outputAmbiguous:
+      "step \(writers) returns no single value for the output \(value): its parallel steps write "
+        + "different ones, or the value exceeds \(StepOutput.maxReturnedBytes >> 10) KiB"
+    case FlowReason.noWorkspace:
+      "its command uses $CARILLON_WORKSPACE, but the step leaves the run's host; remove its 'on' or "
+        + "'spread', or copy the files in an earlier step"
+    case FlowReason.stepNotPermitted where !value.isEmpty:
+      "the sender of the event may not choose the parameter \(value) of job '\(part.job)'; declare "
+        + "that parameter in the listener, or set it in the step's payload"
     case FlowReason.jobUnavailable: "job '\(part.job)' does not exist"
     case FlowReason.stepNotPermitted:
       """
@@ -37,12 +56,12 @@ extension Rendering {
       the operator role for the job, or change the flow
       """
     case FlowReason.outputMissing:
-      "its condition compares an output or a result that was not written or is not a number, or the "
-        + "result of a step with parts; correct the name or the value, or test an optional one with "
+      "its condition or its list needs an output or a result that was not written or is not a number, "
+        + "or the result of a step with parts; correct the name or the value, or test an optional one with "
         + "'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
     case FlowReason.outputDenied:
       "an output of another job may not set a parameter of job '\(part.job)'; set the value "
-        + "in the step's payload, or add a command step that writes the output again"
+        + "in the step's payload, or name the output in the step's inputs"
     case FlowReason.notAList: "the value that it fans out over is not a JSON list"
     case FlowReason.listTooLong:
       """
@@ -51,8 +70,9 @@ extension Rendering {
       """
     case FlowReason.hostAway: "the host stayed offline"
     case FlowReason.hostUnsuitable:
-      "the SSH host cannot run this job: check the job's user and module, and that it is a command "
-        + "without a launcher, sandbox, workspace or strict limits"
+      "the host cannot run this job: check the job's placement, queue, user and module, or let a step "
+        + "leave its run's host with 'on' or 'spread'. An SSH host runs only commands without a launcher, "
+        + "sandbox, workspace or strict limits"
     case FlowReason.noHosts, FlowReason.tooLarge:
       error(of: FlowEnd(Flow(source: .init())), reason: part.endReason)
     case "REFUSED": "its approval was rejected"
@@ -165,7 +185,10 @@ extension Rendering {
     ]
     if flow.progress.waveStart > machine.time {
       waiting.untilTime = flow.progress.waveStart
-      parts.append("wave \(flow.progress.wave) of \(last.wave) starts after a pause")
+      let next =
+        flow.source.kind == .steps
+        ? "retry \(flow.progress.retries)" : "wave \(flow.progress.wave) of \(last.wave)"
+      parts.append("\(next) starts after a pause")
     } else if !open.isEmpty, flow.source.kind != .children {
       let wave = last.wave > 1 ? "wave \(flow.progress.wave) of \(last.wave) is waiting" : "waiting"
       parts.append("\(wave) for \(list(open))")

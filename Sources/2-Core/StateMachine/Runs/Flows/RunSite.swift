@@ -16,8 +16,14 @@ struct RunSite: Sendable, Hashable {
   var worker = ""
   /// The depth of the flow, by which a requeue tells its site from those of nested flows.
   var depth = 0
+  /// How many levels above the flow the run is whose host it follows. Set from machine version 12 on.
+  var levelsToHost = 0
   /// Until when a requeue can rely on the workspace. A live flow has the time that it inherited.
   var keptUntil = Instant.epoch
+
+  /// The depth of the flow that chooses the host.
+  var hostDepth: Int { depth - levelsToHost }
+  var withoutWorkspace: RunSite { RunSite(host: host, depth: depth, levelsToHost: levelsToHost) }
 
   func write(to record: inout RecordWriter) {
     record.text(host)
@@ -25,7 +31,7 @@ struct RunSite: Sendable, Hashable {
     record.id(workspace)
     record.number(salt)
     record.text(worker)
-    record.number(depth)
+    record.number(depth | levelsToHost << 8)
     record.time(keptUntil)
   }
 }
@@ -35,5 +41,6 @@ extension RunSite {
     self.init(
       host: record.text(), lostHosts: record.texts(), workspace: record.id(), salt: record.number(),
       worker: record.text(), depth: record.count(), keptUntil: record.time())
+    (depth, levelsToHost) = (depth & 0xFF, depth >> 8)
   }
 }

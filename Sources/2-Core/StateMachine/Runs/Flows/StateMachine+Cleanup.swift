@@ -16,12 +16,21 @@ extension StateMachine {
     let isRunning = executions[slot].phase == .running
     if isRunning, state != .cancelled { return false }
     var stop = flow.progress.stop ?? FlowStop(state: state, reason: reason, outcome: .cancelled)
-    let waitsForParts = flow.progress.stop != nil || stop.letsStepsFinish
+    if state == .cancelled, mayRepeat(id, after: flow.progress.stop?.state ?? .failed) {
+      flows.update(id, &output) { $0.retries = Flow.Progress.noRetries }
+    }
+    let repeats = mayRepeat(id, after: stop.state)
+    let waitsForParts = flow.progress.stop != nil || stop.letsStepsFinish || repeats
     if owesCleanup(id) || waitsForParts && flow.members.contains(where: { $0.status == .open }) {
       if flow.progress.stop == nil {
-        let above = flows[flow.source.options.parent]?.progress.stop
-        if state != .cancelled || flow.outcome == .failed { stop.outcome = .failed }
-        if state == .timeout || above?.outcome == .timeout { stop.outcome = .timeout }
+        let above = flows[flow.source.options.parent]
+        let hasOuterFailure = flow.source.options.endsAsOneRun && above?.outcome == .failed
+        if state != .cancelled || flow.outcome == .failed || hasOuterFailure {
+          stop.outcome = .failed
+        }
+        if state == .timeout || above?.progress.stop?.outcome == .timeout {
+          stop.outcome = .timeout
+        }
         // A cancellation during a rollback must not hide the failure from alerts and dead letters.
         if state == .cancelled, !stop.letsStepsFinish, isCleaningUpAfterFailure(id) {
           (stop.state, stop.reason) = (.failed, FlowReason.childFailed)
@@ -41,6 +50,7 @@ extension StateMachine {
       output.leaderEffects.append(.changed(execution: id))
       return true
     }
+    if repeats, repeatFlow(slot, &output) { return true }
     if flow.progress.stop != nil { executions[slot].cancelNote = flow.progress.cancelNote }
     if flow.hasFailedCleanup, stop.state != .failed, stop.state != .timeout {
       (stop.state, stop.reason) = (.failed, FlowReason.cleanupFailed)
@@ -55,7 +65,11 @@ extension StateMachine {
   private func isCleaningUpAfterFailure(_ id: RecordID) -> Bool {
     guard let flow = flows[id], owesCleanup(id) else { return false }
     if let stop = flow.progress.stop { return stop.state != .cancelled }
-    guard flow.source.kind != .children, flow.source.policy != .ignore else { return false }
+    // Under another policy, the handler of a parent would decide its outcome.
+    let failsWithChild = flow.source.options.endsAsOneRun && flow.source.policy == .failParent
+    guard flow.source.kind != .children || failsWithChild, flow.source.policy != .ignore else {
+      return false
+    }
     let work = flow.members.filter { !$0.rule.isCleanup }
     let isWorkOver = flow.source.policy == .failParent || work.allSatisfy(\.isOver)
     return work.contains {
@@ -88,9 +102,10 @@ extension StateMachine {
     guard source.hasSteps, !options.step.isEmpty,
       let outer = options.itemNumber > 0
         ? flows[options.parent]?.source.options.parent : options.parent,
-      let parent = parentExecution(of: outer), let began = flows[id]?.progress.began
+      let parent = parentExecution(of: outer), let progress = flows[id]?.progress
     else { return nil }
     let step = jobs[version: parent.version].definition.steps.first { $0.name == options.step }
+    let began = source.kind == .steps ? max(progress.began, progress.waveStart) : progress.began
     return step?.timeout.flatMap { $0 > .zero ? began + $0 : nil }
   }
 

@@ -34,10 +34,13 @@ extension StateMachine {
     }
     var fixed = FixedDefinition(
       version: live.version, placement: jobs[version: current].placement, options: source.options)
+    var own = source.options
+    updateRules(&own)
+    fixed.options = own
     // A module's job follows deploys, unless a deploy has turned it into another kind of flow.
     guard jobs[job: live.job].module != .none else { return fixed }
     var new = NewExecution(job: live.job)
-    new.options.flow = source.options
+    new.options.flow = own
     let (options, kind) = resolveFlow(of: new)
     if kind == source.kind, jobs[version: current].definition.steps.isEmpty != source.hasSteps {
       fixed.version = current

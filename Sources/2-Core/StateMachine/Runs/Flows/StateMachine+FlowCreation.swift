@@ -16,7 +16,8 @@ extension StateMachine {
     options.request = []
     options.plan.removeAll { $0.kind != kind }
     let isParent = kind != .children || !options.plan.isEmpty
-    options.run = options.parent != .none || isParent ? runID(of: id, options) : .none
+    (options.run, options.followsSixRules) = (.none, false)
+    if options.parent != .none || isParent { chooseRules(of: id, &options) }
     options.share = RunShare()
     options.payloadOwner = .none
     options.payloadBytes = 0
@@ -65,7 +66,7 @@ extension StateMachine {
     if flows[parent] == nil {
       var source = Flow.Source(
         job: jobs[job: live.job].id, options: live.options.flow ?? FlowOptions())
-      source.options.run = runID(of: parent, source.options)
+      chooseRules(of: parent, &source.options)
       source.inherit(from: new, at: time)
       openFlow(parent, source, &output)
     }

@@ -30,6 +30,9 @@ extension StateMachine {
       $0.error = error.prefix(bytes: 200)
       $0.hasStarted = live.attempt > 0
       $0.hasFailedCleanup = $0.rule.isCleanup && $0.isFailure
+      if options.passesAllValues, source.kind != .children {
+        $0.trace.result = StepTrace.hash(result)
+      }
     }
     if source.kind == .steps {
       takeLists(from: result, ofStep: options.step, state, in: options.parent, &output)
@@ -166,6 +169,7 @@ extension StateMachine {
     var members = flow.closedMembers
     closeWorkspace(of: id, in: &members)
     let lacksApproval = members.contains(where: \.isRejected) || hasUnreachedApproval(flow, members)
+    returnOutputs(of: flow, members, &output)
     hold(HeldLimits(), for: id, &output)
     removeFlow(flow, id, &output)
     let hasSucceeded =

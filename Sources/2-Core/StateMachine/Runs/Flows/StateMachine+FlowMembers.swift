@@ -24,30 +24,52 @@ extension StateMachine {
     guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let parent = parentExecution(of: id)
     else { return nil }
-    func fail(_ reason: String) -> Int { failMember(index, of: id, reason: reason, &output) }
-    if let reason = missingInput(of: member, in: id) { return fail(reason) }
+    func fail(_ problem: StepProblem) -> Int {
+      flows.update(member: index, of: id, &output) { $0.error = problem.subject }
+      return failMember(index, of: id, reason: problem.reason, &output)
+    }
+    if conditionHolds(of: member, in: id) == nil {
+      return fail(StepProblem(FlowReason.outputMissing))
+    }
+    if !member.rule.forEach.isEmpty, !member.hasList {
+      return fail(StepProblem(member.reason.isEmpty ? FlowReason.notAList : member.reason))
+    }
     guard case (var new, let queue)? = plan(member, index, source, parent) else {
-      return fail(FlowReason.jobUnavailable)
+      return fail(StepProblem(FlowReason.jobUnavailable))
     }
     guard link(&new, as: member, index, of: id, source, &output) else { return nil }
-    if !addOutputs(toParametersOf: &new) { return fail(FlowReason.outputDenied) }
-    if member.kind != .children, resolveFlow(of: new).kind == .children,
-      let options = new.options.flow,
-      options.siteOwner != .none || options.isCommandStep && !options.staysOnHost
+    if member.kind == .steps || member.kind == .items, let problem = addValues(toParametersOf: &new)
     {
-      let site = binding(of: index, in: id, following: options.siteOwner)
-      new.placement = new.placement?.bound(to: site)
-      new.options.flow?.boundHost = site.host
+      return fail(problem)
     }
-    return createPart(
+    if member.kind != .children, resolveFlow(of: new).kind == .children,
+      let options = new.options.flow
+    {
+      if let problem = problem(withVariablesOf: new) { return fail(problem) }
+      if options.siteOwner != .none || !options.staysOnHost {
+        let site = binding(of: index, in: id, options)
+        new.placement = new.placement?.bound(to: site)
+        new.options.flow?.boundHost = site.host
+      }
+    }
+    let bytes = createPart(
       &new, in: queue, as: member, index, of: parent, source, needsRoom: needsRoom, &output)
+    if bytes != nil, member.kind == .steps {
+      let command = command(of: member, in: definition(ofFlow: id), run: id)
+      flows.update(member: index, of: id, &output) {
+        $0.trace.command = StepTrace.hash(command.utf8)
+      }
+    }
+    return bytes
   }
 
-  /// Returns the end reason of a member whose condition lacks an output, or whose list is missing.
-  func missingInput(of member: FlowMember, in id: RecordID) -> String? {
-    if conditionHolds(of: member, in: id) == nil { return FlowReason.outputMissing }
-    guard !member.rule.forEach.isEmpty, !member.hasList else { return nil }
-    return member.reason.isEmpty ? FlowReason.notAList : member.reason
+  /// Returns the command of a step, or that of its job.
+  /// - Parameter run: the flow whose job versions count, or `.none` for the newest ones.
+  func command(of step: FlowMember, in definition: FlowDefinition?, run: RecordID) -> String {
+    step.rule.isCommand
+      ? definition?[step: step.name].command ?? ""
+      : version(ofPart: step.job, in: run).map { jobs[version: $0].definition.message.command }
+        ?? ""
   }
 
   /// Ends a member that gets no execution, and returns 0 as the size of its payload.
@@ -76,7 +98,8 @@ extension StateMachine {
     }
     var options = new.options.flow ?? FlowOptions()
     (options.parent, options.memberIndex, options.depth) = (id, index, source.options.depth + 1)
-    (options.plan, options.run) = (member.inner, source.options.run)
+    options.plan = member.inner
+    chooseRules(of: .none, &options)
     new.options.flow = options
     return true
   }
@@ -163,61 +186,58 @@ extension StateMachine {
   ) -> NewExecution? {
     let above = source.options
     var (new, options) = inheritedPart(of: parent, source, as: member)
-    var (requested, fixed) = (parent.placement?.requested, parent.placement?.fixed ?? Placement())
+    new.placement = PlacementRule(parent.placement, fixedTo: parent.placement?.fixed ?? Placement())
     switch member.kind {
     case .children: return nil
     case .hosts:
-      guard let rule = PlacementRule.on(host: member.name, within: requested) else { return nil }
-      (options.host, requested) = (member.name, rule)
+      guard let rule = PlacementRule.on(host: member.name, within: parent.placement?.requested)
+      else { return nil }
+      options.host = member.name
+      new.placement = PlacementRule(rule, fixedTo: parent.placement?.fixed ?? Placement())
     case .items:
       (options.step, options.isCommandStep) = (above.step, above.isCommandStep)
       (options.item, options.itemNumber) = (member.input, index + 1)
-      options.siteOwner = above.siteOwner
-      if !above.isCommandStep { (new.payload, new.contentType) = (member.input, "") }
+      (options.siteOwner, options.sharesOnlyHost) = (above.siteOwner, above.sharesOnlyHost)
+      if !above.isCommandStep,
+        definition(ofFlow: above.parent)?.names[above.step]?.readsItem != true
+      {
+        (new.payload, new.contentType) = (member.input, "")
+      }
     case .steps:
-      let step = jobs[version: parent.version].definition.steps.placed(member.name)
+      guard let flow = jobs[version: parent.version].definition.policy.flow?.value else {
+        return nil
+      }
+      let step = flow[step: member.name]
       (options.step, options.isCommandStep) = (member.name, member.rule.isCommand)
       if !member.rule.forEach.isEmpty { options.fanOut = Int(step.parallel) }
       if !member.input.isEmpty { (new.payload, new.contentType) = (member.input, "") }
-      if member.rule.isCommand, !member.input.isEmpty,
-        let own = parameters(ofVersion: parent.version)
-      {
-        new.payload = own.payload(ofStep: member.input, inRun: source.payload)
-      }
       if !member.rule.isCommand {
         let isCleanup = member.rule.isCleanup
         guard let version = version(ofPart: member.job, in: parent.id, isCleanup: isCleanup) else {
           return nil
         }
         (new.job, new.version, new.queue) = (jobs[version: version].job, version, nil)
-        (new.options, fixed) = (ExecutionOptions(), jobs[version: version].placement)
+        new.options = ExecutionOptions()
+      } else if !member.input.isEmpty, let own = parameters(ofVersion: parent.version) {
+        new.payload = own.payload(ofStep: member.input, inRun: source.payload)
       }
-      if step.on.isEmpty {
-        options.siteOwner = siteOwner(ofStep: member.rule, new, in: parent.id)
-      } else {
-        let elsewhere = Placement(required: step.on)
-        (options.staysOnHost, requested) = (false, nil)
-        if member.rule.isCommand {
-          fixed = elsewhere
-        } else {
-          requested = try? PlacementRule(elsewhere)
-        }
-      }
-      if step.timeout != nil || step.retries != nil || step.retryDelay != nil {
-        var attempts = new.options.attempts ?? AttemptOptions()
-        if let delay = step.retryDelay { attempts.retry.orEmpty.delay = delay }
-        // The timeout of a step that runs a flow limits that flow as a whole. See `stepDeadline`.
-        let isFlow =
-          step.runsJob && new.version.map { jobs[version: $0].definition.steps.isEmpty } == false
-        if let timeout = step.timeout, !isFlow { attempts.timeouts.orEmpty.attempt = timeout }
-        if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
-        new.options.attempts = attempts
-      }
+      place(step, of: flow, &new, &options, below: parent, above)
+      limitAttempts(of: step, &new)
     }
-    if !options.isCommandStep, !member.input.isEmpty {
-      addParameters(ofFlow: parent.id, to: &new)
-    }
-    (new.placement, new.options.flow) = (PlacementRule(requested, fixedTo: fixed), options)
+    new.options.flow = options
     return new
+  }
+
+  /// Applies a step's `timeout` and retries to its attempts, unless they cover its flow as a whole. See
+  /// `stepDeadline` and `retryFlow`.
+  private func limitAttempts(of step: FlowStep, _ new: inout NewExecution) {
+    let isFlow = step.runsJob && flowDefinition(of: new)?.steps.isEmpty == false
+    var attempts = new.options.attempts ?? AttemptOptions()
+    if let timeout = step.timeout, !isFlow { attempts.timeouts.orEmpty.attempt = timeout }
+    if !isFlow || step.retryScope == .commands {
+      if let delay = step.retryDelay { attempts.retry.orEmpty.delay = delay }
+      if let retries = step.retries { attempts.retry.orEmpty.retries = retries }
+    }
+    if attempts != AttemptOptions() { new.options.attempts = attempts }
   }
 }

@@ -50,6 +50,7 @@ extension StateMachine {
     }
     guard isRunning else { return }
     noteChange(below: id, &output)
+    if source.kind == .steps, !prepareSteps(of: id, &output) { return }
     let failures = flows[id]?.members.count { $0.isFailure && !$0.isLeftOut } ?? 0
     let isStopped = flows[id]?.progress.stop != nil
     if !isStopped, let deadline = stepDeadline(of: id, source) {
@@ -68,7 +69,7 @@ extension StateMachine {
     } else if source.kind == .hosts {
       advanceWaves(slot, source.options.target ?? Target(), failures: failures, &budget, &output)
     } else {
-      start(readyMembers(of: id, &output), of: id, &budget, &output)
+      start(readyMembersByRules(of: id, &output), of: id, &budget, &output)
     }
   }
 
@@ -125,7 +126,7 @@ extension StateMachine {
       steps = source.kind == .steps ? members : stepMembers(of: slot, source, after: [])
     }
     if let reason = admit(members, steps: steps, slot, source, &budget, &output) { return reason }
-    openSite(of: id, &output)
+    openSiteByRules(of: id, &output)
     clearPlan(of: id, &output)
     return nil
   }
@@ -212,7 +213,9 @@ extension StateMachine {
         flows.update(member: index, of: id, &output) { $0.status = .open }
         unblock(slot, from: .needs, &output)
       } else {
-        guard let bytes = createMember(index, of: id, needsRoom: needsRoom, &output) else { return }
+        guard let bytes = createMemberByRules(index, of: id, needsRoom: needsRoom, &output) else {
+          return
+        }
         budget -= bytes / 4_096
       }
       if flows[id]?.members[index].status == .open {
@@ -247,7 +250,7 @@ extension StateMachine {
       watchHosts(of: id, source.options.target ?? Target(), &budget, &output)
     }
     if cleanup.isEmpty { return open.isEmpty }
-    start(readyMembers(of: id, remaining: cleanup, &output), of: id, &budget, &output)
+    start(readyMembersByRules(of: id, remaining: cleanup, &output), of: id, &budget, &output)
     return flows[id]?.members.allSatisfy(\.isOver) ?? true
   }
 

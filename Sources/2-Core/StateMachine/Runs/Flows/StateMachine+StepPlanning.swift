@@ -59,17 +59,24 @@ extension FlowMember {
   }
 }
 
+extension FlowStep {
+  fileprivate var statesUndoes: Bool { undoesNothing || undoesAll || !undoes.isEmpty }
+}
+
 extension FlowCheck {
   /// Checks that only cleanup steps declare what they undo, and that they depend on those steps.
   static func undoes(of job: Job, _ path: String) throws(Refusal) {
-    guard job.steps.contains(where: { $0.undoesNothing || !$0.undoes.isEmpty }),
+    guard job.steps.contains(where: \.statesUndoes),
       let flow = FlowDefinition(job)
     else { return }
     let members = flow.members(for: flow.wholeRunSteps, job: job.name)
-    for (index, step) in job.steps.enumerated() where step.undoesNothing || !step.undoes.isEmpty {
+    for (index, step) in job.steps.enumerated() where step.statesUndoes {
       let key = field(path, index, "undoes")
       guard step.isCleanup else { throw .flow(FlowRefusal(.cannotUndo, key, names: [step.name])) }
       if step.undoesNothing, !step.undoes.isEmpty { throw .exclusive(key, other: "undoes_nothing") }
+      if step.undoesAll, step.undoesNothing || !step.undoes.isEmpty {
+        throw .exclusive(key, other: "undoes_all")
+      }
       let before = members.firstIndex { $0.name == step.name }.map(members.ancestors) ?? []
       var seen: Set<String> = []
       for name in step.undoes {

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Passes the results and outputs of steps to the conditions and the commands of later steps.
+/// Stores the results and outputs of steps for the conditions and the commands of later steps.
 extension StateMachine {
   // MARK: Conditions
 
@@ -18,38 +18,15 @@ extension StateMachine {
     }
     let matches = flow.steps.flatMap { flow.conditions[$0.name]?.matches(result, of: member) ?? [] }
     if !matches.isEmpty { flows.update(member: index, of: id, &output) { $0.matches = matches } }
-  }
-
-  /// Returns why a step that is ready to run is unnecessary, or nil if it must run.
-  func bypassReason(ofStep index: Int, of id: RecordID) -> String? {
-    guard flows[id]?.source.kind == .steps, let members = flows[id]?.members else { return nil }
-    let step = members[index]
-    // Such a step would undo other work, such as the previous migration or the lock of another run.
-    let undone = undoneSteps(of: step, in: id).map { members[$0] }
-    if !undone.isEmpty,
-      !undone.contains(where: { $0.hasStarted || $0.isKept || $0.hasCompletedWork })
-    {
-      return FlowReason.nothingToUndo
+    guard let source = flows[id]?.source, source.options.passesAllValues else { return }
+    var values: [Label] = []
+    for condition in flow.steps.compactMap({ flow.conditions[$0.name] }) {
+      values.override(with: condition.comparedValues(in: result, ofStep: member.name))
     }
-    return conditionalReason(toBypass: step, among: members, of: id)
-  }
-
-  /// Returns why a step is unnecessary because of its own condition or those before it, if it is.
-  func conditionalReason(toBypass step: FlowMember, among members: [FlowMember], of id: RecordID)
-    -> String?
-  {
-    // A cleanup step with nothing to undo does not end a branch.
-    let skipped = step.needs.map { members[$0] }
-      .filter { $0.isBypassed && $0.reason != FlowReason.nothingToUndo }.map(\.name)
-    if !skipped.isEmpty {
-      if skipped.count == step.needs.count, !step.rule.isCleanup { return FlowReason.branchSkipped }
-      if case .result(let list, _) = FlowStep(forEach: step.rule.forEach).listSource,
-        skipped.contains(list)
-      {
-        return FlowReason.branchSkipped
-      }
+    guard !values.isEmpty, grow(source.top, by: FlowSize(bytes: values.textBytes), &output) else {
+      return
     }
-    return conditionHolds(of: step, in: id) == false ? FlowReason.conditionNotMet : nil
+    flows.update(member: index, of: id, &output) { $0.trace.resultValues = values }
   }
 
   /// Returns true for a step without a condition, and nil if its condition lacks an output.
@@ -58,17 +35,17 @@ extension StateMachine {
       let version = parentExecution(of: id)?.version,
       let condition = jobs[version: version].definition.policy.flow?.value.conditions[step.name]
     else { return true }
-    let payload = source.payload
-    let declared = condition[.params].isEmpty ? nil : parameters(ofVersion: version)
+    let readsParameters = condition.sources.contains { $0.field == .params }
     return condition.holds(
-      payload: payload, parameters: declared?.values(in: payload) ?? [],
-      isBackfill: source.cause.backfill != .none, members: flows[id]?.members ?? [])
+      in: scope(of: id, parameters: readsParameters ? parameters(ofVersion: version) : nil),
+      isBackfill: source.cause.backfill != .none, comparesValues: source.options.passesAllValues)
   }
 
-  private func undoneSteps(of step: FlowMember, in id: RecordID) -> [Int] {
-    guard step.rule.isCleanup, let version = parentExecution(of: id)?.version else { return [] }
-    let names = jobs[version: version].definition.steps.first { $0.name == step.name }?.undoes ?? []
-    return memberIndexes(in: id) { names.contains($0.name) }
+  func scope(of id: RecordID, parameters: JobParameters?) -> ValueScope {
+    let payload = flows[id]?.source.payload ?? []
+    return ValueScope(
+      payload: payload, parameters: parameters?.values(in: payload) ?? [],
+      members: flows[id]?.members ?? [])
   }
 
   // MARK: Outputs
@@ -79,7 +56,7 @@ extension StateMachine {
     var values: [Label]
   }
 
-  /// Validates the outputs in a worker's report. Returns nil if the lease is not that of a step.
+  /// Validates the outputs in a worker's report. Returns nil if no step can receive them.
   /// - Parameter hasFailed: whether the attempt failed. Cleanup may then need what earlier ones wrote.
   @inline(never)
   func outputs(_ values: [Label], of id: LeaseID, _ field: String, hasFailed: Bool = false)
@@ -87,7 +64,7 @@ extension StateMachine {
   {
     guard version.follows(.wholeRuns), let slot = lease(id.execution, id.token, .none),
       let options = executions[slot].options.flow, let index = options.memberIndex,
-      let source = flows[options.parent]?.source, source.kind == .steps
+      let source = flows[options.parent]?.source, keepsOutputs(of: options)
     else { return nil }
     // The earlier outputs already count towards the size of the flow.
     let (size, limit) = (FlowSize(bytes: values.textBytes), FlowStep.maxOutputs)
@@ -116,77 +93,44 @@ extension StateMachine {
     flows.update(top, &output) { $0.size.bytes += outputs.values.textBytes - before }
   }
 
-  private typealias Input = (output: Label, isSafe: Bool, writer: FlowMember)
-
-  /// Returns the outputs that reach a part, in order of precedence. `isSafe` is false for a name such as
-  /// PGHOST, with which another job could redirect the part's secrets. No list covers all such names, but
-  /// POSIX leaves those in lower case to applications.
-  private func inputs(of part: FlowOptions, job: String) -> [Input] {
-    guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
-    else { return [] }
-    let (members, outer) = (flow.members, inputs(of: flow.source.options, job: job))
-    guard flow.source.kind == .steps else { return outer }
-    var earlier = members.ancestors(of: index).reversed().filter { !members[$0].outputs.isEmpty }
-    // Two steps may write the same name, and a cleanup step must remove what its own step created. If
-    // that step failed before it wrote the name, the value of a parallel branch must not take its place.
-    let undone = undoneSteps(of: members[index], in: part.parent)
-    if !undone.isEmpty, !members[index].rule.namesNeeds,
-      !undone.contains(where: { members[$0].hasCompleted })
-    {
-      let branch = Set(undone + undone.flatMap(members.ancestors))
-      earlier.removeAll { !branch.contains($0) && !members[$0].rule.isCleanup }
-    }
-    return (earlier.filter(undone.contains) + earlier).map { members[$0] }.flatMap { step in
-      step.outputs.map { ($0, step.job == job || $0.key == $0.key.lowercased(), step) }
-    } + outer
+  /// Returns whether a part is a step, or an item or a host of one.
+  func keepsOutputs(of part: FlowOptions) -> Bool {
+    guard let above = flows[part.parent]?.source, above.kind != .children else { return false }
+    return above.kind == .steps || part.passesAllValues && keepsOutputs(of: above.options)
   }
 
-  /// Gives outputs to the parameters of a step's job that would otherwise get their defaults. As part of
-  /// the payload, the values are validated, and keys and approvers see them.
-  /// - Returns: false if a value comes from another job, whose editors may have no rights for this one.
-  func addOutputs(toParametersOf new: inout NewExecution) -> Bool {
-    guard let part = new.options.flow, !part.isCommandStep, !part.step.isEmpty,
-      let slot = new.version, let own = parameters(ofVersion: slot),
-      own.values(in: new.payload) != nil, var root = JobParameters.members(of: new.payload)
-    else { return true }
-    let (job, isEvent) = (jobs[job: new.job].name, JobParameters.isEvent(root))
-    let outputs = inputs(of: part, job: job).filter(\.isSafe)
-    let given = isEvent ? root.value(named: "payload")?.objectMembers ?? [] : root
-    var (all, isPermitted) = (given, true)
-    for parameter in own.all where given.value(named: parameter.name) == nil {
-      guard let input = outputs.first(where: { $0.output.key == parameter.name }) else { continue }
-      let text = input.output.value
-      if !access.isOn || input.writer.rule.isCommand || input.writer.job == job {
-        all.append(JSON.Member(parameter.name, (try? parameter.value(of: text)) ?? .string(text)))
-      } else if part.fanOut == nil {  // Each item is checked later, and may have its own value.
-        isPermitted = false
+  /// Gives the member of a closing flow the outputs that the flow returns: those of its steps, or for
+  /// each name the values of its items or hosts, one on each line.
+  mutating func returnOutputs(
+    of flow: Flow, _ members: [FlowMember], _ output: inout ApplyOutput
+  ) {
+    let options = flow.source.options
+    guard options.passesAllValues, flow.source.kind != .children, keepsOutputs(of: options),
+      let index = options.memberIndex
+    else { return }
+    // The flow's parent has ended, so only its run still knows its definition.
+    let definition = version(
+      ofPart: flows[options.parent]?.members[index].job ?? "", in: options.parent
+    )
+    .flatMap { jobs[version: $0].definition.policy.flow?.value }
+    let isStrict = definition?.hasStrictOutputs == true && !mutations.contains(.ordersOutputsByFile)
+    let all =
+      flow.source.kind == .steps
+      ? StepOutput.merged(members, among: members.indices.reversed(), isStrict: isStrict)
+      : StepOutput.joined(members)
+    var (values, lacking) = ([Label](), [String]())
+    for one in all {
+      let size = FlowSize(bytes: one.name.utf8.count + (one.text?.utf8.count ?? 0))
+      if let text = one.text, size.bytes <= StepOutput.maxReturnedBytes,
+        grow(flow.source.top, by: size, &output)
+      {
+        values.append(Label(one.name, text))
+      } else {
+        lacking.append(one.name)
       }
     }
-    if isEvent { root.set("payload", to: .object(all)) } else { root = all }
-    if all.count > given.count { new.payload = Bytes(JSON.object(root).encoded.utf8) }
-    return isPermitted
-  }
-
-  /// Adds the outputs of all the steps that a part depends on to its environment, which workers of every
-  /// release pass on. Grants are not replicated, so this may depend on `VariableName`.
-  func addOutputs(for slot: Int32, to grant: inout Grant) {
-    guard version.follows(.wholeRuns), let options = executions[slot].options.flow else { return }
-    grant.collectsOutputs = flows[options.parent]?.source.kind == .steps
-    let outputs = inputs(of: options, job: grant.jobName)
-    guard !outputs.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
-    let parameters = parameters(ofVersion: executions[slot].version)?.names ?? []
-    var taken = Set(job.variableNames + parameters)
-    for (one, isSafe, _) in outputs
-    where VariableName.problem(of: one.key, kind: "output") == nil {
-      let name = isSafe ? one.key : "CARILLON_INPUT_" + one.key
-      if taken.insert(name).inserted { job.environment.append(Label(name, one.value)) }
+    flows.update(member: index, of: options.parent, &output) {
+      ($0.outputs, $0.trace.ambiguousOutputs) = (values, lacking)
     }
-    grant.resource = job.encoded()
   }
-}
-
-extension FlowStep {
-  private static let outputSearch = TextSearch(outputVariable, ignoresCase: false)
-
-  var mentionsOutputFile: Bool { Self.outputSearch.isFound(in: command) }
 }

@@ -54,11 +54,42 @@ extension StateMachine {
     }
   }
 
-  // MARK: Running
-
-  enum StepVerdict {
-    case wait, run, skip
+  /// Gives a step its items, if they are in an output: as a JSON list, or one on each line.
+  private mutating func takeList(
+    fromOutputOf step: FlowStep, for index: Int, of id: RecordID, _ output: inout ApplyOutput
+  ) {
+    guard let (writer, name) = step.listOutput, let top = flows[id]?.source.top,
+      var member = flows[id]?.members[index], !member.hasList,
+      let source = flows[id]?.members.first(where: { $0.name == writer })
+    else { return }
+    let isEmptyFanOut = source.hasList && source.inner.isEmpty
+    if let text = source.outputs.first(where: { $0.key == name })?.value
+      ?? (isEmptyFanOut ? "" : nil)
+    {
+      let lines = text.utf8.split(separator: 0x0A).map {
+        JSON.string(String(decoding: $0, as: UTF8.self))
+      }
+      let isList = (try? JSON(parsing: text)).map { if case .array = $0 { true } else { false } }
+      setList(
+        of: &member, at: [], in: Bytes((isList == true ? text : JSON.array(lines).encoded).utf8))
+    } else {
+      member.reason = FlowReason.outputMissing
+    }
+    if !grow(top, by: member.inner.size, &output) {
+      (member.inner, member.hasList, member.reason) = ([], false, FlowReason.listTooLong)
+    }
+    flows.update(member: index, of: id, &output) { $0 = member }
   }
+
+  /// Adds to the size of a run, or returns false if that would exceed a limit.
+  mutating func grow(_ top: RecordID, by size: FlowSize, _ output: inout ApplyOutput) -> Bool {
+    let total = (flows[top]?.progress.size ?? FlowSize()) + size
+    guard total.fits, flows.hasRoom(for: size) else { return false }
+    flows.update(top, &output) { $0.size = total }
+    return true
+  }
+
+  // MARK: Running
 
   /// Returns the members that can start now, and marks the steps that can never start as skipped.
   /// - Parameter remaining: if the flow is ending, the kinds of step that may still run.
@@ -66,90 +97,44 @@ extension StateMachine {
     of id: RecordID, remaining: [FlowStep.When]? = nil, _ output: inout ApplyOutput
   ) -> [Int] {
     guard let source = flows[id]?.source else { return [] }
-    // Without cleanup steps and kept steps, the direct needs of a step stand for all its ancestors.
-    let usesAncestors =
-      source.kind == .steps
-      && flows[id]?.members.contains { $0.rule.isCleanup || $0.isKept } == true
-    var limit = StateMachine.flowWorkPerEntry + 1
-    if let parallel = source.options.fanOut, parallel > 0 {
-      limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
-    }
-    var outcome = usesAncestors ? flows[id]?.outcome : nil
-    if remaining != nil, flows[id].map({ hasTimedOut($0, $0.progress.parentState) }) == true {
-      outcome = .timeout
-    }
-    var ready: [Int] = []
-    for index in memberIndexes(in: id, where: { $0.status == .planned || $0.status == .held }) {
-      guard ready.count < limit else { break }
-      switch verdict(on: index, flows[id]?.members ?? [], source, usesAncestors, remaining, outcome)
-      {
-      case .wait: continue
-      case .skip: flows.update(member: index, of: id, &output) { $0.status = .skipped }
-      case .run:
-        guard let reason = bypassReason(ofStep: index, of: id) else {
-          ready.append(index)
-          continue
-        }
-        flows.update(member: index, of: id, &output) { ($0.status, $0.reason) = (.skipped, reason) }
+    let planned = memberIndexes(in: id) { $0.status == .planned || $0.status == .held }
+    guard source.kind == .steps, let definition = definition(ofFlow: id) else {
+      var limit = StateMachine.flowWorkPerEntry + 1
+      if let parallel = source.options.fanOut, parallel > 0 {
+        limit = min(limit, parallel - (flows[id]?.members.count { $0.status == .open } ?? 0))
       }
-      flows.wake(id, at: time, &output)
+      return Array(planned.prefix(max(0, limit)))
+    }
+    let isTimedOut =
+      remaining != nil && flows[id].map { hasTimedOut($0, $0.progress.parentState) } == true
+    let (outcome, stoppedAs) = (flows[id]?.outcome ?? .completed, flows[id]?.progress.stop?.state)
+    var ready: [Int] = []
+    for index in planned {
+      guard let step = flows[id]?.members[index] else { continue }
+      var verdict = StepRules(
+        members: flows[id]?.members ?? [], definition: definition,
+        ignoresFailures: source.policy == .ignore, outcome: isTimedOut ? .timeout : outcome,
+        stoppedAs: stoppedAs, mutations: mutations
+      ).verdict(on: index)
+      if verdict != .wait, remaining?.contains(step.rule.when) == false { verdict = .skip() }
+      if verdict == .run, conditionHolds(of: step, in: id) == false {
+        verdict = .skip(reason: FlowReason.conditionNotMet)
+      }
+      switch verdict {
+      case .wait: break
+      case .run:
+        takeList(fromOutputOf: definition[step: step.name], for: index, of: id, &output)
+        ready.append(index)
+      case .skip(let reason):
+        flows.update(member: index, of: id, &output) {
+          $0.status = .skipped
+          if !reason.isEmpty { $0.reason = reason }
+        }
+        prepareSteps(of: id, &output)
+        flows.wake(id, at: time, &output)
+      }
     }
     return ready
-  }
-
-  private func verdict(
-    on index: Int, _ members: [FlowMember], _ source: Flow.Source, _ usesAncestors: Bool,
-    _ remaining: [FlowStep.When]?, _ outcome: ExecutionState?
-  ) -> StepVerdict {
-    let (rule, needs) = (members[index].rule, members[index].needs.map { members[$0] })
-    let isDue = needs.allSatisfy(\.isOver)
-    // A cleanup step waits for the steps that it needs. If those were skipped early, it could start
-    // while the steps before them still run.
-    if usesAncestors, !isDue { return .wait }
-    if let remaining, !remaining.contains(rule.when) { return .skip }
-    let before = usesAncestors ? members.ancestors(of: index).map { members[$0] } : needs
-    if usesAncestors {
-      // A requeue can keep a step between two steps that run again.
-      if !before.allSatisfy(\.isOver) { return .wait }
-      if rule.isCleanup, hasNothingToClean(members[index], after: before, outcome) { return .skip }
-    }
-    switch rule.when {
-    case .always: return .run
-    case .failure:
-      let failed = before.filter(\.isFailure) + needs.filter { rule.namesNeeds && $0.hasFailed }
-      let hasFailed =
-        failed.contains { outcome != .cancelled || $0.state != .cancelled }
-        || outcome == .timeout && before.contains { !$0.isDone && !$0.rule.isCleanup }
-      return hasFailed ? .run : .skip
-    default:
-      // The success of these steps says nothing about the steps before them.
-      for need in members[index].needs
-      where source.policy != .ignore
-        && (members[need].rule.when == .always || members[need].isKept)
-      {
-        if members.ancestors(of: need).contains(where: { members[$0].isFailure }) { return .skip }
-      }
-      let isBlocked =
-        before.contains(where: \.isRejected)
-        || needs.contains {
-          $0.status == .skipped && (!$0.isBypassed || $0.rule.when == .failure)
-            || source.policy != .ignore && $0.isFailure
-        }
-      return isBlocked ? .skip : isDue ? .run : .wait
-    }
-  }
-
-  /// Returns whether the run was cancelled before any of the steps `before` a cleanup step had started,
-  /// or the step that lists the cleanup step's items never started.
-  private func hasNothingToClean(
-    _ step: FlowMember, after before: [FlowMember], _ outcome: ExecutionState?
-  ) -> Bool {
-    let started = before.filter { $0.hasStarted || $0.isKept }
-    if case .result(let name, _) = FlowStep(forEach: step.rule.forEach).listSource {
-      // If a condition has skipped that step, this one is bypassed without blocking later steps.
-      return !(started + before.filter(\.isBypassed)).contains { $0.name == name }
-    }
-    return outcome == .cancelled && started.isEmpty
   }
 
   /// Returns the kinds of cleanup step that still run in a flow that is ending.

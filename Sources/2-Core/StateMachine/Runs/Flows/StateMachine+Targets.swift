@@ -122,9 +122,13 @@ extension StateMachine {
   /// Whether an added host cannot do the work, even when it is reachable. A run on all hosts fails there,
   /// because it would otherwise report success for a host that it has left out.
   private func isUnsuitable(_ host: String, _ kind: ReadyIndex.KindName, version: Int32) -> Bool {
-    guard connectedHost(host) != nil else { return false }
+    connectedHost(host) != nil && !hasWorker(onHost: host, for: kind, version: version)
+  }
+
+  /// Returns whether a host has a worker for the work, even one that is away or draining.
+  func hasWorker(onHost host: String, for kind: ReadyIndex.KindName, version: Int32) -> Bool {
     let own = sessions(onHost: host).map { sessions[$0] } + flows.departed[host]
-    return !(own + addedHosts(for: kind, named: host).map(\.identity)).contains {
+    return (own + addedHosts(for: kind, named: host).map(\.identity)).contains {
       isEligible($0, kind, version: version)
     }
   }

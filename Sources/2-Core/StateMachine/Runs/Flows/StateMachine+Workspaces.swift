@@ -4,7 +4,8 @@ import Units
 /// Tells workers which workspace an attempt uses, and which workspaces they can remove.
 extension StateMachine {
   func sharedWorkspace(of slot: Int32) -> SharedWorkspace? {
-    guard let options = executions[slot].options.flow, let owner = flows[options.siteOwner],
+    guard let options = executions[slot].options.flow, !options.sharesOnlyHost,
+      let owner = flows[options.siteOwner],
       case let site = owner.progress.site, site.workspace != .none
     else { return nil }
     func hasFiles(_ member: FlowMember) -> Bool {

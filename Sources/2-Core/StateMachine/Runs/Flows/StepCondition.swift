@@ -19,18 +19,54 @@ struct StepCondition: Sendable, Hashable {
   static let maxBytes = 1_024
   /// The maximum number of steps whose results one condition tests. It bounds the size of members.
   static let maxResults = 8
+  /// The maximum size of a part of a result that is compared with another value.
+  static let maxComparedBytes = 256
 
   let id: UInt64
   private let filter: Filter
   private var terms: [Field: [PayloadTerm]] = [:]
 
-  init(parsing text: String) throws(Failure) {
+  /// The terms that compare two values. In a run from before machine version 12, they compare with text.
+  private var comparisons: [Comparison] = []
+  /// Whether a comparison with a part that a result lacks fails the step, instead of being false.
+  private let isStrict: Bool
+
+  /// - Parameter comparesValues: false for the syntax of machine version 11.
+  init(parsing text: String, isStrict: Bool = false, comparesValues: Bool = true) throws(Failure) {
     let fields = Field.allCases.map { Filter.Field($0.rawValue, $0 == .backfill ? .flag : .json) }
-    (id, filter) = (Self.id(of: text), try Filter(parsing: text, fields: fields))
+    let others = fields.filter { comparesValues && $0.kind == .json }.map(\.name)
+    filter = try Filter(parsing: text, fields: fields, referenceFields: others)
+    (id, self.isStrict) = (Self.id(of: text), isStrict)
     let all = filter.payloadPaths.nodes.flatMap(\.terms)
     for term in filter.terms {
       terms[Field.allCases[term.place], default: []] += all.filter { $0.bit == term.payloadBit }
     }
+    for (left, term) in termSources {
+      guard let right = term.other.flatMap(ValueSource.init(words:)) else { continue }
+      comparisons.append(Comparison(bit: term.bit, op: term.op, left: left, right: right))
+    }
+  }
+
+  private var termSources: [(ValueSource, PayloadTerm)] {
+    Field.allCases.flatMap { field in
+      self[field].compactMap { term in
+        ValueSource(words: [.key(Bytes(field.rawValue.utf8))] + term.path).map { ($0, term) }
+      }
+    }
+  }
+
+  /// All the values that the condition reads.
+  var sources: [ValueSource] { termSources.map(\.0) + comparisons.map(\.right) }
+
+  var comparesWithVariable: Bool { termSources.contains { $0.1.other?.isEmpty == true } }
+
+  /// Returns the parts of a step's result that are compared with other values.
+  func comparedValues(in result: Bytes, ofStep name: String) -> [Label] {
+    let own = comparisons.flatMap { [$0.left, $0.right] }.filter { $0.resultStep == name }
+    guard !own.isEmpty, let json = try? JSON(parsing: result) else { return [] }
+    return own.compactMap { source in
+      json.value(at: source.path.dropFirst()).map { Label(source.key, $0.encoded) }
+    }.filter { $0.value.utf8.count <= Self.maxComparedBytes }
   }
 
   static func id(of text: String) -> UInt64 { text.isEmpty ? 0 : Hash128(of: Bytes(text.utf8)).low }
@@ -45,9 +81,13 @@ struct StepCondition: Sendable, Hashable {
     if own.isEmpty { return [] }
     let match = Match(condition: id, terms: Self.scan(result, for: own, from: 1))
     if step.state != .completed { return [match] }
+    let presence = own.filter { isStrict && $0.value != nil }.map {
+      PayloadTerm(path: $0.path, op: .has, text: [], bit: $0.bit)
+    }
+    let absent = presence.reduce(0) { $0 | $1.bit } & ~Self.scan(result, for: presence, from: 1)
     own = own.filter { result.isEmpty ? $0.value != nil : $0.needsNumber }
     // Every number satisfies one of these operators, and no other value does.
-    var unusable = own.reduce(0) { $0 | $1.bit }
+    var unusable = own.reduce(absent) { $0 | $1.bit }
     for op in [Filter.Operator.less, .greaterOrEqual] {
       for index in own.indices { own[index].op = op }
       unusable &= ~Self.scan(result, for: own, from: 1)
@@ -57,6 +97,21 @@ struct StepCondition: Sendable, Hashable {
 
   func reads(step name: String) -> Bool {
     (self[.results] + self[.outputs]).contains { $0.key(at: 0) == name }
+  }
+
+  /// Like `reads`, for the right sides of comparisons.
+  func compares(withStep name: String) -> Bool { comparisons.contains { $0.right.step == name } }
+
+  /// Returns the steps with a result of which no compared part was kept.
+  func unknownValues(in members: [FlowMember]) -> [String] {
+    let sides = comparisons.flatMap { [$0.left, $0.right] }
+    return members.filter { member in
+      member.result != 0
+        && sides.contains { side in
+          side.resultStep == member.name
+            && !member.trace.resultValues.contains { $0.key == side.key }
+        }
+    }.map(\.name)
   }
 
   /// Returns the steps whose results this condition tests, but which ended before it was written.
@@ -69,9 +124,9 @@ struct StepCondition: Sendable, Hashable {
 
   /// Returns nil if the answer depends on a value that a completed step did not supply. Otherwise, a
   /// mistake such as a misspelt name would skip the step in every run without an alert.
-  func holds(payload: Bytes, parameters: [JSON.Member], isBackfill: Bool, members: [FlowMember])
-    -> Bool?
-  {
+  /// - Parameter comparesValues: false for a run from before machine version 12.
+  func holds(in scope: ValueScope, isBackfill: Bool, comparesValues: Bool) -> Bool? {
+    let (payload, parameters, members) = (scope.payload, scope.parameters, scope.members)
     var bits = Self.scan(payload, for: payloadTerms(for: payload))
     for term in self[.params] {
       guard let value = parameters.first(where: { $0.key == term.key(at: 0) })?.value else {
@@ -95,6 +150,16 @@ struct StepCondition: Sendable, Hashable {
       } else if source.isDone, !source.hasFailed, term.value != nil {
         missing |= term.bit
       }
+    }
+    // The result of a step that is treated as done is that of its failure.
+    let excused = members.filter { $0.reason == FlowReason.treatedAsDone }.map(\.name)
+    for term in self[.results] where term.value != nil && excused.contains(term.key(at: 0)) {
+      missing |= term.bit & ~bits
+    }
+    for comparison in comparisons where comparesValues {
+      let (bit, holds) = (comparison.bit, comparison.holds(in: scope))
+      (bits, missing) = (holds == true ? bits | bit : bits & ~bit, missing & ~bit)
+      if holds == nil { missing |= bit }
     }
     return filter.verdict {
       if $0.payloadBit == 0 { return .flag(isBackfill) }
@@ -137,6 +202,10 @@ extension PayloadTerm {
   fileprivate func operand(_ text: String) -> Bytes {
     let quoted = Bytes(JSON.string(text).encoded.utf8)
     if case .string = value { return quoted }
+    return op == .has ? quoted : Self.scalar(in: text) ?? quoted
+  }
+
+  static func scalar(in text: String) -> Bytes? {
     let (zero, minus) = (UInt8(ascii: "0"), UInt8(ascii: "-"))
     let digits = zero...UInt8(ascii: "9")
     let capitals = UInt8(ascii: "A")...UInt8(ascii: "Z")
@@ -149,7 +218,7 @@ extension PayloadTerm {
     if rest.first == UInt8(ascii: ".") { json.append(zero) }
     json += rest
     var tokens = JSONTokens(json)
-    return op == .has || tokens.scalar() == nil || !tokens.consumeEnd() ? quoted : json
+    return tokens.scalar() != nil && tokens.consumeEnd() ? json : nil
   }
 
   /// Whether the term asks if a value is above or below a number.
@@ -157,18 +226,18 @@ extension PayloadTerm {
     if case .number = value { ![.equal, .notEqual, .has].contains(op) } else { false }
   }
 
-  /// Returns the key at an index of the path, or an empty string if there is no ASCII key.
-  func key(at index: Int) -> String {
-    guard case .key(let key) = path.dropFirst(index).first, key.allSatisfy({ $0 > 0 && $0 < 128 })
-    else { return "" }
-    return String(decoding: key, as: UTF8.self)
-  }
+  func key(at index: Int) -> String { path.key(at: index) }
 }
 
 extension FlowRefusal {
   /// Describes the mistake in a condition. A refusal is stored, so it holds only the condition.
   public static func problem(ofCondition text: String) -> String {
-    do { _ = try StepCondition(parsing: text) } catch {
+    do {
+      if try StepCondition(parsing: text).comparesWithVariable {
+        return
+          "a condition has no variables: write params.NAME or outputs.STEP.NAME, or quote the text"
+      }
+    } catch {
       return error.violations.first?.description ?? ""
     }
     return "use params.NAME, payload.PATH, results.STEP.PATH, outputs.STEP.NAME or backfill"

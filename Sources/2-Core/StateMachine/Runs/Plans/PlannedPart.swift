@@ -52,7 +52,8 @@ extension StateMachine {
     if !live.isFixed {
       live.placement = PlacementRule(new.placement, fixedTo: jobs[version: live.version].placement)
     }
-    let (options, kind) = resolveFlow(of: new)
+    var (options, kind) = resolveFlow(of: new)
+    previewRules(&options, below: id)
     return PlannedPart(execution: live, options: options, kind: kind)
   }
 

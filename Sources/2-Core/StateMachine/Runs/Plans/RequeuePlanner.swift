@@ -1,4 +1,5 @@
 import Messages
+import Units
 
 /// Decides which parts of an ended flow a requeue runs, at every depth. One walk produces both the
 /// members of the new run and the list that the user sees.
@@ -9,10 +10,13 @@ struct RequeuePlanner {
     var parts: [RequeuePlan.Part] = []
     /// Whether anything besides cleanup steps runs.
     var doesWork = false
+    /// The kept steps whose approval came before work that is repeated.
+    var gates: [Gate] = []
 
     mutating func add(_ member: FlowMember, _ part: RequeuePlan.Part, inner: Plan = Plan()) {
       members.append(member)
       parts.append(part)
+      gates += inner.gates.map { $0.below(part.path) }
       guard inner.parts.contains(where: { $0.reason != .notRun }) else { return }
       for var below in inner.parts {
         below.path = "\(part.path)/\(below.path)"
@@ -22,11 +26,21 @@ struct RequeuePlanner {
     }
   }
 
+  struct Gate: Hashable {
+    var path: String
+    var job: RecordID
+
+    func below(_ name: String) -> Gate { Gate(path: "\(name)/\(path)", job: job) }
+  }
+
   let machine: StateMachine
   let job: String
   let definition: FlowDefinition?
   let kind: Flow.Kind
   private var options: FlowOptions
+  /// If the plan is for a retry of a live flow, that flow and its workspace.
+  var run = RecordID.none
+  var liveWorkspace: RecordID?
 
   init(_ machine: StateMachine, job: String, _ definition: FlowDefinition?, _ options: FlowOptions)
   {
@@ -36,6 +50,7 @@ struct RequeuePlanner {
   }
 
   var ignoresFailures: Bool { options.policy == .ignore }
+  var followsSixRules: Bool { machine.version.follows(.sixFlowRules) }
 
   /// Returns the planner for the flow that a member will open.
   func below(_ member: FlowMember) -> RequeuePlanner {
@@ -54,8 +69,10 @@ struct RequeuePlanner {
         inner.staysOnHost = false
       }
     }
-    let next = kind == .hosts ? definition : machine.newestFlow(ofPart: member.job)
-    return RequeuePlanner(machine, job: member.job, next, inner)
+    let next = kind == .hosts ? definition : machine.flowDefinition(ofPart: member.job, in: run)
+    var planner = RequeuePlanner(machine, job: member.job, next, inner)
+    (planner.run, planner.liveWorkspace) = (run, liveWorkspace)
+    return planner
   }
 
   /// Returns whether a member's work was in this flow's workspace, and that workspace is gone.
@@ -65,8 +82,23 @@ struct RequeuePlanner {
     let hasFiles = member.isDone || member.hasCompletedWork
     // The workspace of a deeper flow matters only to that flow's own steps.
     return hasFiles && member.site?.value.depth ?? 0 <= options.depth
-      && machine.hasLostWorkspace(member)
+      && member.workspace != liveWorkspace && machine.hasLostWorkspace(member)
       || member.inner.contains(where: hasLostFiles)
+  }
+
+  /// Returns whether a member's work binds the new run to a host that it can no longer use.
+  func hasLostHost(_ member: FlowMember) -> Bool {
+    guard followsSixRules, run == .none, !member.rule.isCleanup, let definition else {
+      return false
+    }
+    guard let site = member.site?.value, member.isDone, site.hostDepth == options.depth,
+      !definition.mayMove || site.workspace != .none
+    else { return member.inner.contains(where: hasLostHost) }
+    let (workers, selector) = (
+      machine.workers(onHost: site.host), try? LabelSelector(definition.selector, "")
+    )
+    return !machine.knows(host: site.host)
+      || !workers.isEmpty && !workers.contains { selector?.matches($0) != false }
   }
 
   /// Plans a flow that keeps nothing.
@@ -80,10 +112,20 @@ struct RequeuePlanner {
     let hasWork = earlier.contains(where: \.hasCompletedWork)
     let parts = names.map { name in
       let repeats = kind == .steps ? earlier.first { $0.name == name }?.hasCompletedWork : nil
-      return RequeuePlan.Part(
+      var part = RequeuePlan.Part(
         path: name, runs: true, reason: reason, repeatsWork: repeats ?? hasWork)
+      if kind == .steps { describe(step: &part) }
+      return part
     }
     return Plan(members: members, parts: parts, doesWork: true)
+  }
+
+  /// Adds what else decides whether a step runs.
+  func describe(step part: inout RequeuePlan.Part) {
+    guard followsSixRules, part.runs, let step = definition?[step: part.path] else { return }
+    (part.runsOnFailure, part.condition) = (
+      step.when == .failure && part.reason != .cleansUpFirst, step.condition
+    )
   }
 
   /// Plans a flow that continues where it stopped.
@@ -103,6 +145,7 @@ struct RequeuePlanner {
     var plan = Plan(doesWork: kind == .children || inner.contains { $0?.doesWork == true })
     for (index, old) in earlier.enumerated() {
       var part = RequeuePlan.Part(path: kind == .hosts ? old.name : "#\(index + 1)", reason: .kept)
+      if old.trace.mark == .done { part.reason = .treatedAsDone }
       if inner[index] != nil {
         (part.runs, part.reason) = (
           true, old.isDone ? .requested : old.hasFailed ? .unfinished : .notRun
@@ -127,7 +170,7 @@ extension FlowMember {
   /// Returns the member as it is planned to run again, with these members for its own flow.
   func reopened(_ inner: [FlowMember]) -> FlowMember {
     var member = unstarted
-    member.inner = inner
+    (member.inner, member.trace.keptInputs) = (inner, inner.isEmpty ? 0 : trace.keptInputs)
     return member
   }
 }

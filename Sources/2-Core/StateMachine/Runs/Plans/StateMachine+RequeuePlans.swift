@@ -6,8 +6,8 @@ extension StateMachine {
   /// The maximum number of parts that one response lists. Responses are stored for retried requests.
   private static let maxListedParts = 1_000
 
-  func newestFlow(ofPart name: String) -> FlowDefinition? {
-    newestVersion(ofPart: name).flatMap { jobs[version: $0].definition.policy.flow?.value }
+  func flowDefinition(ofPart name: String, in run: RecordID = .none) -> FlowDefinition? {
+    version(ofPart: name, in: run).flatMap { jobs[version: $0].definition.policy.flow?.value }
   }
 
   /// Returns the latest requeue of each source that has one. The leader has read the stored links, but
@@ -35,9 +35,9 @@ extension StateMachine {
   func planRequeue(
     of source: RequeueSource, as new: inout NewExecution, kept: JobDefinition?,
     after latest: RecordID?,
-    _ command: RequeueCommand
+    _ command: RequeueCommand, by principal: String
   ) throws(Refusal) -> RequeuePlan? {
-    var plan = try planFlow(of: source, as: &new, kept: kept, after: latest, command)
+    var plan = try planFlow(of: source, as: &new, kept: kept, after: latest, command, by: principal)
     let hash = plan?.fingerprint ?? fingerprint(of: [], nil, source.execution, latest)
     let seen = command.options?.fingerprints ?? []
     if plan != nil || latest != nil, !seen.isEmpty, !seen.contains(hash) {
@@ -50,20 +50,29 @@ extension StateMachine {
   private func planFlow(
     of source: RequeueSource, as new: inout NewExecution, kept: JobDefinition?,
     after latest: RecordID?,
-    _ command: RequeueCommand
+    _ command: RequeueCommand, by principal: String
   ) throws(Refusal) -> RequeuePlan? {
     let definition = kept.map { $0.policy.flow?.value } ?? flowDefinition(of: new.job)
     let from = try path(to: command.options?.fromStep ?? "", in: definition)
+    let done = command.options?.doneSteps ?? []
+    if let first = done.first, source.archive.isEmpty {
+      throw .flow(FlowRefusal(.notFailed, "done_steps", names: [first.prefix(bytes: 255)]))
+    }
+    if source.restartsFlow, !done.isEmpty { throw .exclusive("done_steps", other: "payload") }
     guard definition != nil || !source.archive.isEmpty else { return nil }
     if source.restartsFlow, !from.isEmpty { throw .exclusive("from_step", other: "payload") }
     var options = new.options.flow ?? FlowOptions()
     let planner = RequeuePlanner(self, job: jobs[job: new.job].name, definition, options)
     guard planner.kind != .children || !source.archive.isEmpty else { return nil }
-    let (earlier, store) = (
-      archivedFlow(of: source).plan, flows.results.store(of: source.execution)
-    )
+    let person = access.displayName(of: principal)
+    let note = [person.isEmpty ? principal : person, command.options?.note ?? ""].filter {
+      !$0.isEmpty
+    }
+    let earlier = try planner.treating(
+      done, asDoneIn: archivedFlow(of: source).plan, note: note.joined(separator: ": "))
+    let store = flows.results.store(of: source.execution)
     let hasSucceeded = store == nil && !earlier.isEmpty || FlowArchive.hasSucceeded(source.archive)
-    let restarts = source.restartsFlow || hasSucceeded && from.isEmpty
+    let restarts = source.restartsFlow || hasSucceeded && from.isEmpty && done.isEmpty
     let plan =
       restarts
       ? planner.restart(earlier, because: source.restartsFlow ? .payloadChanged : .allCompleted)
@@ -75,6 +84,7 @@ extension StateMachine {
       throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
     }
     (options.plan, options.store) = (plan.members, restarts ? .none : store ?? .none)
+    options.gates = Set(plan.gates.map(\.job)).sorted()
     new.options.flow = options
 
     func rank(_ index: Int) -> (Int, Int) {
@@ -85,7 +95,8 @@ extension StateMachine {
     return RequeuePlan(
       parts: listed.sorted().map { plan.parts[$0] },
       omittedParts: UInt32(plan.parts.count - listed.count),
-      fingerprint: fingerprint(of: plan.parts, definition, source.execution, latest))
+      fingerprint: fingerprint(of: plan.parts, definition, source.execution, latest),
+      approvals: plan.gates.prefix(100 / min(100, command.sources.count)).map(\.path))
   }
 
   /// Splits `OUTER/INNER` into the names of steps, and checks that these steps exist.
@@ -101,7 +112,7 @@ extension StateMachine {
           FlowRefusal(
             .unknownStep, "from_step", names: [name.prefix(bytes: 255)] + steps.map(\.name)))
       }
-      steps = step.runsJob ? newestFlow(ofPart: step.jobName)?.steps ?? [] : []
+      steps = step.runsJob ? flowDefinition(ofPart: step.jobName)?.steps ?? [] : []
     }
     return names
   }
@@ -118,7 +129,9 @@ extension StateMachine {
       record.flag(part.repeatsWork)
     }
     // A part that runs from its beginning stands for all its steps and hosts.
-    for flow in [definition] + jobsOfSteps(definition?.steps ?? []).map(newestFlow) {
+    for flow in [definition]
+      + jobsOfSteps(definition?.steps ?? []).map({ flowDefinition(ofPart: $0) })
+    {
       record.texts(flow?.steps.map(\.name) ?? [])
       record.target(flow?.target.map { Target(mode: $0.mode, count: $0.count) })
     }

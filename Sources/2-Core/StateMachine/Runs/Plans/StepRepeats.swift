@@ -2,9 +2,9 @@ import Messages
 import Units
 
 /// Decides which steps of one flow a requeue runs. The rules only ever add work, and are applied until
-/// they change nothing.
+/// they change nothing. `+Inputs` has those that machine version 12 added.
 struct StepRepeats {
-  private struct Decision: Equatable {
+  struct Decision: Equatable {
     var reason = RequeuePlan.Reason.kept
     var cause = ""
     /// Whether the step discards its completed hosts, items and inner steps.
@@ -13,80 +13,95 @@ struct StepRepeats {
     var invalidates = false
     /// Whether the step continues work that an earlier requeue planned without the steps after it.
     var restores = false
+    /// The step before this one that may change the inputs of its kept work, if that work is then repeated.
+    var changedBy: String?
 
     var runs: Bool { reason != .kept && reason != .stillSkipped }
   }
 
-  private let steps: [FlowStep]
+  let planner: RequeuePlanner
+  let earlier: [FlowMember]
+  let from: ArraySlice<String>
+  let steps: [FlowStep]
   // The following arrays have one element for each of `steps`.
-  private let fresh: [FlowMember]
-  private let old: [FlowMember?]
-  private let ancestors: [[Int]]
-  private var decisions: [Decision]
-  private var resumed: [RequeuePlanner.Plan]
+  let fresh: [FlowMember]
+  let old: [FlowMember?]
+  let ancestors: [[Int]]
+  var decisions: [Decision]
+  var resumed: [RequeuePlanner.Plan]
 
   init(_ planner: RequeuePlanner, _ earlier: [FlowMember], from: ArraySlice<String>) {
     let defined = planner.definition?.wholeRunSteps ?? []
     let members = planner.definition?.members(for: defined, job: planner.job) ?? []
+    (self.planner, self.earlier, self.from) = (planner, earlier, from)
     (steps, fresh) = (defined, members)
     old = members.map { member in earlier.first { $0.name == member.name } }
     ancestors = members.indices.map(members.ancestors)
     (decisions, resumed) = (members.map { _ in Decision() }, members.map { _ in .init() })
-    if let cleanup = cleanupToRunAlone(planner, from: from) {
-      decisions = old.map {
-        Decision(reason: $0?.status == .ended ? .kept : .stillSkipped, cause: defined[cleanup].name)
-      }
-      decisions[cleanup] = Decision(reason: .requested, restarts: true)
+    if from.count == 1, let step = from.first.flatMap(index(of:)), canRunAlone(step) {
+      runAlone([step])
       return
     }
     let kept = earlier.indices.filter { earlier[$0].isKept && !earlier[$0].rule.isCleanup }
     let beforeKept = Set(kept.flatMap(earlier.ancestors).map { earlier[$0].name })
     for index in steps.indices {
-      decideAlone(index, planner, from: from, precedesKept: beforeKept.contains(steps[index].name))
+      decideAlone(index, precedesKept: beforeKept.contains(steps[index].name))
     }
     let cleanups = earlier.indices.filter {
       earlier[$0].rule.isCleanup && earlier[$0].execution != .none
     }
     .map { (member: earlier[$0], before: earlier.ancestors(of: $0).map { earlier[$0] }) }
     let lost = steps.indices.filter { old[$0].map(planner.hasLostFiles) == true }
+    let stranded = steps.indices.filter { old[$0].map(planner.hasLostHost) == true }
     var before: [Decision] = []
     while before != decisions {
       before = decisions
       for cleanup in cleanups {
-        undo(cleanup.member, after: cleanup.before, planner.machine.mutations)
+        undo(cleanup.member, after: cleanup.before)
       }
       if steps.indices.contains(where: doesWork) {
         for index in lost { restart(index, .workspaceGone) }
+        for index in stranded { restart(index, .hostGone) }
       }
       for (index, step) in steps.enumerated() {
         let condition = planner.definition?.conditions[step.name]
         reconsider(index, condition)
         follow(index)
+        if planner.followsSixRules { followChanges(index) }
         guard decisions[index].runs, let condition else { continue }
-        for source in condition.unknownResults(in: earlier).compactMap(self.index(of:)) {
+        let unknown =
+          condition.unknownResults(in: earlier)
+          + (planner.followsSixRules ? condition.unknownValues(in: earlier) : [])
+        for source in unknown.compactMap(self.index(of:)) {
           restart(source, .listNeeded, step.name)
         }
       }
     }
   }
 
-  /// Returns the requested step if it failed to clean up after failed work. Running that work again
-  /// would discard the outputs and files that the cleanup needs, so the new run keeps the failure.
-  private func cleanupToRunAlone(_ planner: RequeuePlanner, from: ArraySlice<String>) -> Int? {
-    guard from.count == 1, let step = from.first.flatMap(index(of:)), steps[step].isCleanup,
-      old[step]?.hasFailed == true, listSource(of: step) == nil || keepsList(step),
+  /// Returns whether a step failed to clean up after failed work. Running that work again would discard
+  /// the outputs and files that the cleanup needs.
+  func canRunAlone(_ step: Int) -> Bool {
+    steps[step].isCleanup && old[step]?.hasFailed == true
+      && (listSource(of: step) == nil || keepsList(step))
       // Otherwise the new run would complete without its unfinished steps.
-      !planner.ignoresFailures,
-      steps.indices.contains(where: { !steps[$0].isCleanup && old[$0]?.isFailure == true }),
-      steps.indices.allSatisfy({ old[$0]?.isDefined(as: fresh[$0]) == true })
-    else { return nil }
-    return step
+      && !planner.ignoresFailures
+      && steps.indices.contains { !steps[$0].isCleanup && old[$0]?.isFailure == true }
+      && steps.indices.allSatisfy { old[$0]?.isDefined(as: fresh[$0]) == true }
+  }
+
+  /// Runs only these cleanup steps, and keeps the failure of the work.
+  mutating func runAlone(_ cleanups: [Int]) {
+    decisions = old.map { [cause = cleanups.first.map { steps[$0].name } ?? ""] in
+      Decision(reason: $0?.status == .ended ? .kept : .stillSkipped, cause: cause)
+    }
+    resumed = resumed.map { _ in .init() }
+    for index in cleanups { decisions[index] = Decision(reason: .requested, restarts: true) }
   }
 
   /// Applies the rules that concern only the step itself.
-  private mutating func decideAlone(
-    _ index: Int, _ planner: RequeuePlanner, from: ArraySlice<String>, precedesKept: Bool
-  ) {
+  private mutating func decideAlone(_ index: Int, precedesKept: Bool) {
+    let from = old[index]?.trace.mark == .requested ? [steps[index].name] : from
     let isRequested = from.first == steps[index].name
     if isRequested {
       decisions[index] = Decision(
@@ -95,7 +110,7 @@ struct StepRepeats {
     guard let member = old[index] else { return restart(index, .notRun) }
     guard member.isDefined(as: fresh[index]) else { return restart(index, .changed) }
     if !isRequested {
-      guard !member.isDone else { return }
+      guard !member.isDone else { return repeatIfEdited(index, member) }
       decisions[index].reason =
         staysSkipped(index) ? .stillSkipped : member.hasFailed ? .unfinished : .notRun
     }
@@ -120,27 +135,30 @@ struct StepRepeats {
     case .always: false
     case .failure: !member.rule.namesNeeds || !needs.contains { old[$0]?.hasFailed == true }
     default:
-      needs.contains { decisions[$0].reason == .stillSkipped && old[$0]?.isBypassed == false }
+      !planner.followsSixRules
+        && needs.contains { decisions[$0].reason == .stillSkipped && old[$0]?.isBypassed == false }
     }
   }
 
   /// Repeats the steps that a cleanup step has undone, if the new run relies on their work.
   /// - Parameter before: the steps that the cleanup step depended on when it ran.
-  private mutating func undo(
-    _ cleanup: FlowMember, after before: [FlowMember], _ mutations: StateMutations
-  ) {
+  private mutating func undo(_ cleanup: FlowMember, after before: [FlowMember]) {
     let own = index(of: cleanup.name)
     if let own, steps[own].undoesNothing { return }
     let declared = own.map { steps[$0].undoes.compactMap(index(of:)) } ?? []
     let covered = before.compactMap { index(of: $0.name) }
+    // A failure step that has run without a failure before it has undone work that was interrupted.
     let hasRolledBack =
       cleanup.rule.when == .failure
-      && before.contains { $0.isFailure && (!$0.rule.isCleanup || !declared.isEmpty) }
+      && (before.contains { $0.isFailure && (!$0.rule.isCleanup || !declared.isEmpty) }
+        || planner.followsSixRules && !before.contains(where: \.hasFailed))
     let isNeeded =
       hasRolledBack || (covered + (own.map { ancestors[$0] } ?? [])).contains(where: doesWork)
-      || cleanup.isFailure && mutations.contains(.repeatsCompletedWork)
+      || cleanup.isFailure && planner.machine.mutations.contains(.repeatsCompletedWork)
     if declared.isEmpty, isNeeded {
-      for index in covered { restart(index, .possiblyUndone, cleanup.name) }
+      for index in covered where cleanup.rule.when == .failure || !isExcused(index) {
+        restart(index, .possiblyUndone, cleanup.name)
+      }
     }
     for index in declared where decisions[index].reason != .stillSkipped {
       // A step that comes after the cleanup step expects the work to be undone.
@@ -156,11 +174,21 @@ struct StepRepeats {
   private mutating func reconsider(_ index: Int, _ condition: StepCondition?) {
     guard decisions[index].reason == .stillSkipped, let member = old[index], member.isBypassed
     else { return }
-    let sources =
-      member.reason == FlowReason.branchSkipped
-      ? fresh[index].needs.filter { old[$0]?.isBypassed == true }
-      : ancestors[index].filter { condition?.reads(step: steps[$0].name) == true }
-    guard let source = sources.last(where: doesWork) else { return }
+    let sources = ancestors[index].filter { source in
+      let name = steps[source].name
+      guard member.reason == FlowReason.branchSkipped else {
+        return doesWork(source)
+          && (condition?.reads(step: name) == true
+            || planner.followsSixRules && condition?.compares(withStep: name) == true)
+      }
+      return planner.followsSixRules
+        ? old[source]?.status == .skipped && decisions[source].runs
+        : fresh[index].needs.contains(source) && old[source]?.isBypassed == true && doesWork(source)
+    }
+    let ordered = member.reason == FlowReason.branchSkipped && !planner.followsSixRules
+    guard let source = (ordered ? fresh[index].needs.filter(sources.contains) : sources).last else {
+      return
+    }
     decisions[index] = Decision(reason: .follows, cause: steps[source].name, restarts: true)
   }
 
@@ -183,7 +211,8 @@ struct StepRepeats {
     }
   }
 
-  private mutating func restart(_ index: Int, _ reason: RequeuePlan.Reason, _ cause: String = "") {
+  mutating func restart(_ index: Int, _ reason: RequeuePlan.Reason, _ cause: String = "") {
+    if isExcused(index), ![.undone, .possiblyUndone, .changed].contains(reason) { return }
     // The reason explains why completed work is repeated. Otherwise the first reason stands.
     if !decisions[index].runs || !decisions[index].restarts && old[index]?.hasCompletedWork == true
     {
@@ -194,13 +223,16 @@ struct StepRepeats {
     if !steps[index].isCleanup, reason != .undone { decisions[index].invalidates = true }
   }
 
-  private func doesWork(_ index: Int) -> Bool {
+  func isExcused(_ index: Int) -> Bool { old[index]?.trace.mark == .done }
+
+  func doesWork(_ index: Int) -> Bool {
     let decision = decisions[index]
     return !steps[index].isCleanup
-      && (decision.restarts || decision.invalidates || decision.restores)
+      && (decision.restarts || decision.invalidates || decision.restores
+        || decision.changedBy != nil)
   }
 
-  private func index(of name: String) -> Int? { steps.firstIndex { $0.name == name } }
+  func index(of name: String) -> Int? { steps.firstIndex { $0.name == name } }
 
   private func listSource(of step: Int) -> Int? {
     if case .result(let source, _) = steps[step].listSource { index(of: source) } else { nil }
@@ -211,11 +243,12 @@ struct StepRepeats {
     return member.hasList && member.isDefined(as: fresh[index]) && !decisions[source].runs
   }
 
-  var plan: RequeuePlanner.Plan {
+  /// The plan, without regard to cleanup that has to come first.
+  var directPlan: RequeuePlanner.Plan {
     var plan = RequeuePlanner.Plan(doesWork: steps.indices.contains(where: doesWork))
     for (index, decision) in decisions.enumerated() {
       var member = old[index] ?? fresh[index]
-      let part = RequeuePlan.Part(
+      var part = RequeuePlan.Part(
         path: member.name, runs: decision.runs, reason: decision.reason, cause: decision.cause,
         repeatsWork: decision.restarts && member.hasCompletedWork)
       if decision.restarts {
@@ -226,6 +259,7 @@ struct StepRepeats {
         member.isKept = true
       }
       member.needs = fresh[index].needs
+      if planner.followsSixRules { explain(index, &part, &member) }
       plan.add(member, part, inner: decision.restarts ? .init() : resumed[index])
     }
     return plan

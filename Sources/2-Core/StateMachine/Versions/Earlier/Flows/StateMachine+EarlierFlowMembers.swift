@@ -41,7 +41,7 @@ extension StateMachine {
     guard let source = flows[id]?.source, let member = flows[id]?.members[index],
       let parent = parentExecution(of: id)
     else { return nil }
-    if let reason = missingInput(of: member, in: id) {
+    if let reason = missingInputUpToVersion11(of: member, in: id) {
       return failMember(index, of: id, reason: reason, &output)
     }
     guard case (var new, let queue)? = planUpToVersion10(member, index, source, parent) else {

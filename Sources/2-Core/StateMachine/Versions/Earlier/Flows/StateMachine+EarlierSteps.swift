@@ -26,7 +26,8 @@ extension StateMachine {
       case .run:
         // A run that is fixed after the upgrade can have steps with conditions.
         guard source.kind == .steps, let members = flows[id]?.members,
-          let reason = conditionalReason(toBypass: members[index], among: members, of: id)
+          let reason = conditionalReasonUpToVersion11(
+            toBypass: members[index], among: members, of: id)
         else {
           ready.append(index)
           continue

@@ -1,0 +1,140 @@
+import Messages
+import Units
+
+/// The parts of the rule "Repeats" that are decided while a flow runs. `RequeuePlanner` has the others.
+/// Runs from before machine version 12 have none of the marks that these methods act on.
+extension StateMachine {
+  /// Reopens the kept steps whose inputs have changed.
+  /// - Returns: false while the flow waits for the start of a retry.
+  @discardableResult
+  mutating func prepareSteps(of id: RecordID, _ output: inout ApplyOutput) -> Bool {
+    guard flows[id]?.progress.stop == nil, let start = flows[id]?.progress.waveStart else {
+      return true
+    }
+    guard start <= time else {
+      flows.wake(id, at: start, &output)
+      return false
+    }
+    for index in memberIndexes(in: id, where: { $0.trace.keptInputs != 0 }) {
+      // After a failure, the comparison is left to the next requeue.
+      guard let hasChanged = flows[id].flatMap({ $0.hasChangedInputs(index) }) else { continue }
+      flows.update(member: index, of: id, &output) { $0.trace.keptInputs = 0 }
+      if hasChanged, !mutations.contains(.keepsStaleSteps) { reopen(index, of: id, &output) }
+    }
+    return true
+  }
+
+  /// Discards a step's work, together with the lists and the skips that it has decided.
+  private mutating func reopen(_ index: Int, of id: RecordID, _ output: inout ApplyOutput) {
+    var reopened: Set<String> = []
+    for other in index..<(flows[id]?.members.count ?? 0) {
+      guard let member = flows[id]?.members[other], let top = flows[id]?.source.top else { return }
+      let step = FlowStep(forEach: member.rule.forEach)
+      let losesList =
+        step.listStep.map(reopened.contains) == true || other == index && step.listOutput != nil
+      guard
+        other == index
+          || (losesList || member.isBypassed)
+            && flows[id]?.members.ancestors(of: other).contains(index) == true
+      else { continue }
+      reopened.insert(member.name)
+      var new = member.reopened(member.hasList && !losesList ? member.inner.map(\.unstarted) : [])
+      (new.needs, new.hasList) = (member.needs, member.hasList && !losesList)
+      new.trace = StepTrace()
+      flows.update(member: other, of: id, &output) { $0 = new }
+      flows.update(top, &output) { $0.size = $0.size + [new].size - [member].size }
+    }
+  }
+
+  /// Returns whether a flow of steps that ends in this state continues instead: with the work that a
+  /// requeue has planned after its cleanup, or with a retry of the step that runs it.
+  func mayRepeat(_ id: RecordID, after state: ExecutionState) -> Bool {
+    guard let flow = flows[id], flow.source.kind == .steps, flow.source.options.endsAsOneRun,
+      flow.progress.hasMembers, flow.progress.retries < Flow.Progress.noRetries,
+      // The time limit of the flow's own job covers all retries.
+      state == .failed
+        || state == .timeout && stepDeadline(of: id, flow.source).map({ $0 <= time }) == true,
+      flows[flow.source.options.parent]?.progress.stop == nil || isCleanupPart(flow.source.options)
+    else { return false }
+    if flow.cleansUpFirst { return true }
+    // Like a cancelled attempt, a step that an operator has cancelled is not retried.
+    return flow.progress.retries < retryingStep(of: flow.source.options)?.retries ?? 0
+      && (state == .timeout || flow.members.contains { $0.isFailure && $0.state != .cancelled })
+  }
+
+  private func retryingStep(of options: FlowOptions) -> FlowStep? {
+    guard let above = flows[options.parent]?.source, above.kind != .children else { return nil }
+    guard above.kind == .steps else { return retryingStep(of: above.options) }
+    return definition(ofFlow: options.parent).map { $0[step: options.step] }
+      .flatMap { $0.retryScope == .commands ? nil : $0 }
+  }
+
+  /// Plans the steps of a flow again, as a requeue would. Call this when none of its members is open.
+  /// - Returns: false if the flow has to end, because a cleanup step failed or an approval is missing.
+  mutating func repeatFlow(_ slot: Int32, _ output: inout ApplyOutput) -> Bool {
+    let id = executions[slot].id
+    guard let flow = flows[id], !flow.hasFailedCleanup,
+      flow.cleansUpFirst || !flow.members.contains(where: \.isRejected)
+    else { return false }
+    let options = flow.source.options
+    var planner = RequeuePlanner(
+      self, job: jobs[job: executions[slot].job].name, definition(ofFlow: id), options)
+    planner.run = id
+    planner.liveWorkspace =
+      flows[options.hasOwnSite ? id : options.siteOwner]?.progress.site.workspace
+    let plan = planner.resume(flow.closedMembers, from: [])
+    let members = stepMembers(of: slot, flow.source, after: plan.members)
+    for (index, member) in members.enumerated() {
+      flows.update(member: index, of: id, &output) { $0 = member }
+    }
+    flows.update(flow.source.top, &output) { $0.size = $0.size + members.size - flow.members.size }
+    var (backoff, generator) = (
+      jobs[version: executions[slot].version].definition.backoff, SeededGenerator(seed: 0)
+    )
+    backoff.initial = retryingStep(of: options)?.retryDelay ?? backoff.initial
+    (backoff.cap, backoff.jitterPercent) = (max(backoff.cap, backoff.initial), 0)
+    let retries = flow.progress.retries + (flow.cleansUpFirst ? 0 : 1)
+    let start = flow.cleansUpFirst ? time : time + backoff.delay(afterAttempt: retries, &generator)
+    flows.update(id, &output) { [time] in
+      ($0.stop, $0.retries, $0.waveStart, $0.wake) = (nil, retries, start, time)
+    }
+    flows.wake(options.parent, at: time, &output)
+    return true
+  }
+}
+
+extension Flow {
+  fileprivate var cleansUpFirst: Bool { members.contains { $0.trace.mark == .cleansUpFirst } }
+
+  /// Returns nil unless all the steps before a kept step have had their turn.
+  fileprivate func hasChangedInputs(_ index: Int) -> Bool? {
+    let before = members.ancestors(of: index).map { members[$0] }
+    let isKnown = before.allSatisfy {
+      $0.isOver && $0.trace.keptInputs == 0 && (source.policy == .ignore || !$0.isFailure)
+    }
+    return isKnown ? members.inputs(of: index) != members[index].trace.keptInputs : nil
+  }
+}
+
+extension [FlowMember] {
+  /// Returns a hash of the outputs before a step, and of the results of the steps that it needs.
+  func inputs(of index: Int) -> UInt64 {
+    var record = RecordWriter()
+    func addResults(of member: FlowMember) {
+      if member.trace.result != 0 { record.number(member.trace.result) }
+      member.inner.forEach(addResults)
+    }
+    let before = ancestors(of: index).filter { !self[$0].rule.isCleanup }
+    // A definition may have reordered its steps since they ran.
+    for step in before.sorted(by: {
+      self[$0].name.utf8.lexicographicallyPrecedes(self[$1].name.utf8)
+    }) {
+      if !self[step].outputs.isEmpty {
+        record.labels(
+          self[step].outputs.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) })
+      }
+      if self[index].needs.contains(step) { addResults(of: self[step]) }
+    }
+    return StepTrace.hash(record.bytes + [0])
+  }
+}

@@ -1,0 +1,63 @@
+import Messages
+import Units
+
+/// The value of one output name, after the outputs of several steps have been merged.
+struct StepOutput {
+  /// The limit on a value that a sub-flow or a step with items returns. A variable must stay below 128 KiB.
+  static let maxReturnedBytes = 64 << 10
+
+  var name: String
+  /// Nil if the name has no single value.
+  var text: String?
+  /// The indexes of the members that wrote the name, apart from those that a later one overrides.
+  var writers: [Int]
+
+  /// Returns one value for each name. A step overrides the steps that it depends on.
+  /// - Parameter order: the steps whose outputs count, each before the steps that it depends on.
+  /// - Parameter isStrict: whether unordered steps must agree. Otherwise the first in `order` wins.
+  static func merged(_ members: [FlowMember], among order: [Int], isStrict: Bool) -> [StepOutput] {
+    var (all, places) = ([StepOutput](), [String: Int]())
+    var ancestors: [Int: Set<Int>] = [:]
+    for index in order {
+      for (name, text) in members[index].writtenOutputs {
+        guard let place = places[name] else {
+          places[name] = all.count
+          all.append(StepOutput(name: name, text: text, writers: [index]))
+          continue
+        }
+        guard isStrict else { continue }
+        for later in all[place].writers where ancestors[later] == nil {
+          ancestors[later] = Set(members.ancestors(of: later))
+        }
+        if all[place].writers.contains(where: { ancestors[$0]?.contains(index) == true }) {
+          continue
+        }
+        all[place].writers.append(index)
+        if text.map({ all[place].text?.utf8.elementsEqual($0.utf8) }) != true {
+          all[place].text = nil
+        }
+      }
+    }
+    return all
+  }
+
+  /// Returns for each name the values of all items or hosts, one on each line.
+  static func joined(_ members: [FlowMember]) -> [StepOutput] {
+    var (all, places) = ([StepOutput](), [String: Int]())
+    for (name, text) in members.flatMap(\.writtenOutputs) {
+      guard let place = places[name] else {
+        places[name] = all.count
+        all.append(StepOutput(name: name, text: text, writers: []))
+        continue
+      }
+      if let text { all[place].text?.append("\n" + text) } else { all[place].text = nil }
+    }
+    return all
+  }
+}
+
+extension FlowMember {
+  fileprivate var writtenOutputs: [(name: String, text: String?)] {
+    outputs.map { ($0.key, $0.value) } + trace.ambiguousOutputs.map { ($0, nil) }
+  }
+}

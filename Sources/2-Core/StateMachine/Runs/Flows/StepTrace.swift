@@ -1,0 +1,47 @@
+import Messages
+import Units
+
+/// What a member keeps for the rules about values and repeats.
+struct StepTrace: Sendable, Hashable {
+  /// An instruction of a requeue that the new run carries out later.
+  enum Mark: UInt8, Sendable, CaseIterable {
+    case none
+    /// The cleanup step runs alone. The flow then plans the rest of the requeue.
+    case cleansUpFirst
+    /// The step runs again once the cleanup has succeeded.
+    case requested
+    /// An operator has treated the step as done for this run.
+    case done
+  }
+
+  var mark = Mark.none
+  /// Hashes of the command that the step ran and of its result, or 0 if there is none.
+  var command: UInt64 = 0
+  var result: UInt64 = 0
+  /// A hash of the inputs with which the step's kept work was done, or 0 unless that has yet to be
+  /// compared with its new inputs.
+  var keptInputs: UInt64 = 0
+  /// The outputs of the member's own flow for which it has no single value.
+  var ambiguousOutputs: [String] = []
+  /// The parts of the step's result, as JSON, that conditions compare with other values.
+  var resultValues: [Label] = []
+
+  static func hash(_ bytes: some Collection<UInt8>) -> UInt64 {
+    bytes.isEmpty ? 0 : Hash128(of: Bytes(bytes)).low | 1
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(mark.rawValue)
+    for number in [command, result, keptInputs] { record.number(number) }
+    record.texts(ambiguousOutputs)
+    record.labels(resultValues)
+  }
+}
+
+extension StepTrace {
+  init(from record: inout RecordReader) {
+    self.init(
+      mark: record.value(), command: record.number(), result: record.number(),
+      keptInputs: record.number(), ambiguousOutputs: record.texts(), resultValues: record.labels())
+  }
+}

@@ -1,0 +1,161 @@
+import Messages
+import Units
+
+/// The rules of a requeue for changed inputs, edited commands, approvals and failed cleanup.
+extension StepRepeats {
+  // MARK: Inputs
+
+  private func repeatsOnChange(_ index: Int) -> Bool {
+    steps[index].repeatOnChange ?? (planner.definition?.repeatsOnChange == true)
+  }
+
+  /// Repeats a completed step whose command was edited, if other steps may use what it has written.
+  mutating func repeatIfEdited(_ index: Int, _ member: FlowMember) {
+    guard planner.followsSixRules, !steps[index].isCleanup, planner.isEdited(member),
+      !isExcused(index)
+    else { return }
+    guard member.inner.first?.kind == .steps else {
+      if repeatsOnChange(index), member.hasValues { restart(index, .changed) }
+      return
+    }
+    let inner = planner.below(fresh[index]).resume(member.inner, from: [])
+    guard inner.doesWork, repeatsOnChange(index) else { return }
+    (decisions[index], resumed[index]) = (Decision(reason: .changed, invalidates: true), inner)
+  }
+
+  /// Returns a step that runs again and may then give other values to a step whose work is kept.
+  private func sourceOfChange(to index: Int) -> Int? {
+    guard let member = old[index], member.isDone || member.hasCompletedWork, !member.rule.isCleanup,
+      !decisions[index].restarts, !isExcused(index)
+    else { return nil }
+    return ancestors[index].last { source in
+      guard doesWork(source), let before = old[source] else { return false }
+      // An earlier requeue may have ended before it could compare the inputs.
+      return member.trace.keptInputs != 0 || !before.outputs.isEmpty
+        || fresh[index].needs.contains(source) && before.hasValues
+    }
+  }
+
+  mutating func followChanges(_ index: Int) {
+    if decisions[index].runs,
+      let source = steps[index].listOutput.flatMap({ self.index(of: $0.step) }),
+      decisions[source].runs
+    {
+      restart(index, .follows, steps[source].name)
+    }
+    guard repeatsOnChange(index), let source = sourceOfChange(to: index) else { return }
+    decisions[index].changedBy = steps[source].name
+  }
+
+  /// Completes the description of a step, and gives kept work the inputs to compare with.
+  func explain(_ index: Int, _ part: inout RequeuePlan.Part, _ member: inout FlowMember) {
+    let decision = decisions[index]
+    if member.trace.mark != .done { member.trace.mark = .none }
+    if decision.restarts, steps[index].listOutput != nil {
+      (member.hasList, member.inner) = (false, [])
+    }
+    if decision.restarts {
+      member.trace = StepTrace()
+    } else if let cause = decision.changedBy {
+      if member.trace.keptInputs == 0,
+        let place = earlier.firstIndex(where: { $0.name == member.name })
+      {
+        member.trace.keptInputs = earlier.inputs(of: place)
+      }
+      (part.runs, part.repeatsWork, part.cause) = (true, true, cause)
+      if !decision.runs { part.reason = .inputsMayChange }
+    } else if decision.reason == .kept {
+      if isExcused(index) {
+        part.reason = .treatedAsDone
+      } else if let source = sourceOfChange(to: index) {
+        (part.reason, part.cause) = (.keptWithOldInputs, steps[source].name)
+      } else if member.isDone, planner.isEdited(member) {
+        part.reason = .keptDespiteEdit
+      }
+    }
+    planner.describe(step: &part)
+  }
+
+  // MARK: The plan
+
+  var plan: RequeuePlanner.Plan {
+    var plan = directPlan
+    guard planner.followsSixRules else { return plan }
+    plan.gates += gates
+    let first = cleanupsToRunFirst
+    guard !first.isEmpty else { return plan }
+    var alone = self
+    alone.runAlone(first)
+    plan.members = alone.directPlan.members
+    for index in first { plan.members[index].trace.mark = .cleansUpFirst }
+    if let step = from.first.flatMap(index(of:)) { plan.members[step].trace.mark = .requested }
+    let parts = first.map {
+      RequeuePlan.Part(path: steps[$0].name, runs: true, reason: .cleansUpFirst)
+    }
+    plan.parts = parts + plan.parts
+    return plan
+  }
+
+  /// The failed cleanup steps whose work is still there. The new run repeats them before that work, which
+  /// would otherwise be abandoned.
+  private var cleanupsToRunFirst: [Int] {
+    let isLost = earlier.contains { planner.hasLostFiles($0) || planner.hasLostHost($0) }
+    guard from.count <= 1, !isLost, steps.indices.contains(where: doesWork) else { return [] }
+    var unplanned = self
+    unplanned.decisions = decisions.map { _ in Decision() }
+    return steps.indices.filter { index in
+      let step = steps[index]
+      guard old[index]?.isFailure == true, !step.undoesNothing, unplanned.canRunAlone(index) else {
+        return false
+      }
+      return step.when == .failure
+        || ancestors[index].contains { work in
+          (step.undoes.isEmpty || step.undoes.contains(steps[work].name))
+            && old[work].map { $0.hasCompletedWork || !$0.outputs.isEmpty } == true
+        }
+    }
+  }
+
+  /// The kept steps that were approved before completed work that now runs again.
+  private var gates: [RequeuePlanner.Gate] {
+    let repeating = steps.indices.filter { index in
+      let decision = decisions[index]
+      return !steps[index].isCleanup
+        && (decision.reason == .requested || decision.changedBy != nil
+          || decision.restarts && old[index]?.hasCompletedWork == true
+          || resumed[index].parts.contains(where: \.repeatsWork))
+    }
+    return Set(repeating.flatMap { ancestors[$0] }).sorted().filter { !decisions[$0].restarts }
+      .flatMap { old[$0].map(planner.gates) ?? [] }
+  }
+}
+
+extension RequeuePlanner {
+  /// Returns whether the command of a step, or of one of the steps inside it, differs from what ran.
+  fileprivate func isEdited(_ member: FlowMember) -> Bool {
+    guard member.trace.command == 0 else {
+      let command = machine.command(of: member, in: definition, run: run)
+      return member.trace.command != StepTrace.hash(command.utf8)
+    }
+    // All items and hosts have run the same steps.
+    let parts = member.inner.first?.kind == .steps ? member.inner[...] : member.inner.prefix(1)
+    return parts.contains { !$0.rule.isCleanup && below(member).isEdited($0) }
+  }
+
+  /// Returns the completed steps, at or below a member, whose jobs require approval.
+  fileprivate func gates(in member: FlowMember) -> [Gate] {
+    let parts = member.inner.first?.kind == .steps ? member.inner[...] : member.inner.prefix(1)
+    let inner = parts.flatMap(gates)
+    guard member.kind == .steps else { return inner }
+    let own = member.hasCompleted && !member.rule.isCommand ? machine.gate(named: member.job) : nil
+    return (own.map { [Gate(path: member.name, job: $0)] } ?? [])
+      + inner.map { $0.below(member.name) }
+  }
+}
+
+extension FlowMember {
+  /// Whether the member or one of its parts has written an output or a result.
+  fileprivate var hasValues: Bool {
+    !outputs.isEmpty || trace.result != 0 && hasCompleted || inner.contains(where: \.hasValues)
+  }
+}
