@@ -28,10 +28,15 @@ extension RequeuePlan {
         + (paths.count > 5 ? " and \(paths.count - 5) more" : "")
     }
     var warnings = doneSteps.compactMap { name -> String? in
-      let exact = parts.filter { $0.path == name }
-      let named = exact.isEmpty ? parts.filter { $0.isNamed(name) } : exact
+      // Deeper matches are other steps of the same name in a sub-flow.
+      let named = parts.filter { $0.isNamed(name) }
+      let depth = named.map(\.depth).min()
       let lead = "'\(name)' is not treated as done and runs again, because "
-      if let part = named.first(where: \.runs) { return lead + explanation(of: part) }
+      if let part = named.first(where: { $0.runs && $0.depth == depth && $0.reason != .notRun }) {
+        return lead
+          + (part.reason == .unfinished
+            ? "a cleanup step inside it has undone its work" : explanation(of: part))
+      }
       // The plan does not list the parts of something that runs from its beginning.
       let outer = parts.last { $0.runs && name.hasPrefix($0.path + "/") }
       return named.isEmpty && omittedParts == 0
@@ -88,6 +93,8 @@ extension RequeuePlan.Part {
     return (runsOnFailure ? ["only after a failure"] : [])
       + (condition.isEmpty ? [] : ["only if \(condition)"])
   }
+
+  fileprivate var depth: Int { path.count { $0 == "/" } }
 
   /// Whether a path in a request, which may omit hosts and items, includes this part.
   fileprivate func isNamed(_ name: String) -> Bool {

@@ -37,7 +37,7 @@ import Testing
       .init(path: "web1/check", reason: .treatedAsDone),
       .init(path: "web2/check", runs: true, reason: .undone, cause: "web2/check"),
       .init(path: "lint", reason: .treatedAsDone), .init(path: "sub", runs: true),
-      .init(path: "other/lint", runs: true),
+      .init(path: "other/lint", runs: true), .init(path: "web3/check", runs: true, reason: .notRun),
     ])
     let warnings = plan.warnings(doneSteps: [name], from: "--from")
     #expect(warnings.map { $0.contains(warning ?? "") } == (warning == nil ? [] : [true]))

@@ -208,13 +208,12 @@ import Units
       return PayloadSchema(job: name, source: Bytes(text.utf8))
     }
     let direct = PayloadRule(schema: declaring("env"), steps: [FlowStep(name: "s")], flows: [nil])
-    var nested = direct
-    (nested.steps, nested.flows) = (direct.steps + direct.steps, [nil, nil])
-    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", isOwn: true, inherited: [name])
-    #expect((PayloadRule.finalRefusal(of: [(nested, payload)]) == nil) == isValid)
+    // When the step is saved, any run may still supply the value.
+    let payload = Payload(bytes: Bytes(own.utf8), contentType: "", isOwn: true)
+    #expect((PayloadRule.finalRefusal(of: [(direct, payload)]) == nil) == (own == "{}"))
     var fanOut = direct
     (fanOut.steps[0].forEach, fanOut.flows) = ("/payload/list", [declaring(name)])
-    let run = Payload(bytes: Bytes(#"{"env":"prod","list":[\#(own)]}"#.utf8), contentType: "")
+    let run = Payload(bytes: Bytes(#"{"\#(name)":"prod","list":[\#(own)]}"#.utf8), contentType: "")
     #expect((PayloadRule.finalRefusal(of: [(fanOut, run)]) == nil) == isValid)
   }
 
@@ -231,6 +230,7 @@ import Units
     (["use for-each=/payload/l input.env=item"], #"{"l":["a"]}"#, true),
     (["use for-each=/payload/l input.other=item"], #"{"l":[{"env":"a"}]}"#, false),
     (["use for-each=/payload/l"], #"{"l":["a"]}"#, false),
+    (["use for-each=/payload/l"], #"{"env":"prod","l":[{}]}"#, true),
     ([#"use {"a":1}"#], #"{"env":"prod"}"#, true), ([#"use {"a":1}"#], "{}", false),
     ([#"use {"a":1}"#], #"{"env":1}"#, false), ([#"use {"env":"prod"}"#], #"{"env":1}"#, true),
   ])

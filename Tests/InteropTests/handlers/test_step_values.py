@@ -38,6 +38,19 @@ class StepValues(NodeCase):
         ctl("module", "run", module, "write")
         self.assertIn(shown, ctl("module", "run", module, "f", "--step", "write").stdout)
 
+    def test_inputs_turn_a_plain_item_into_values(self):
+        schema = {"required": ["n"], "properties": {"n": {"x-variable": True, "type": "integer"}}}
+        step = {"name": "show", "forEach": "/payload/l", "inputs": {"n": "item", "v": "payload.x"}}
+        show = {"name": "show", "command": 'echo "<$n $v>"', "payloadSchema": schema}
+        jobs = {"jobs": {"handlers": [show, {"name": "each", "steps": [step]}]}}
+        manifest = json.dumps({"name": "m", "capabilities": jobs})
+        module = write(self.folder / "m", {"module.json": manifest})
+        payload = "--payload", '{"l": [7], "x": "y"}'
+        local = ctl("module", "run", module, "each", "--step", "show", "--item", "7", *payload)
+        self.assertIn("<7 y>", local.stdout)
+        self.ctl("module", "apply", module)
+        self.assertIn("<7 y>", self.ctl("run", "each", *payload).stdout)
+
     def test_a_script_stops_at_its_first_failed_line(self):
         script = "# comment\necho one\nno-such-program\necho two"
         for shell in "dash", "bash":

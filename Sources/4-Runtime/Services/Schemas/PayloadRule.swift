@@ -94,7 +94,7 @@ struct PayloadRule: Sendable {
   {
     guard let last = steps.last else { return try schema.refusal(of: payload, &budget) }
     let names = schema.parameterSchema?.parameters.names ?? []
-    var (parts, isShared, declared) = ([payload], false, payload.inherited)
+    var (parts, isShared, declared) = ([payload], false, [String]())
     for (step, flow) in zip(steps, flows) {
       if let parameters = flow?.parameterSchema?.parameters {
         isShared = true
@@ -107,7 +107,7 @@ struct PayloadRule: Sendable {
       }
       guard !step.forEach.isEmpty else { continue }
       // If inputs read the item, each item gets the step's payload.
-      isShared = step.inputs.contains { $0.value == "item" || $0.value.hasPrefix("item.") }
+      isShared = step.readsItem
       if isShared { continue }
       try budget.spend(parts.reduce(0) { $0 + $1.bytes.count } * PayloadSchema.unitsPerByte)
       parts = parts.flatMap { whole in
@@ -120,6 +120,13 @@ struct PayloadRule: Sendable {
       }
     }
     let inputs = steps.flatMap(\.inputs).map(\.key).filter(names.contains)
+    if !names.isEmpty, !last.payload.isEmpty || parts.first?.isOwn == true {
+      // Any value of the run completes an item or a step's own payload.
+      try budget.spend(payload.bytes.count * PayloadSchema.unitsPerByte)
+      declared += JobParameters.members(of: payload.bytes)?.map(\.key).filter(names.contains) ?? []
+    }
+    // The payloads of the runs are unknown when a step's own payload is saved.
+    let isOpen = followsOutputs || payload.isOwn
     for var part in parts {
       if !last.payload.isEmpty || !inputs.isEmpty && !part.isOwn {
         // Inputs replace the run's values, which in turn complete the step's own payload.
@@ -134,8 +141,6 @@ struct PayloadRule: Sendable {
         }
         if let values { part.bytes = Bytes(JSON.object(values).encoded.utf8) }
       }
-      // The payloads of the runs are unknown when a step's own payload is saved.
-      let isOpen = followsOutputs || payload.isOwn && steps.count == 1 && part.pointer.isEmpty
       part.inherited = isOpen ? names : inputs + (part.isOwn ? declared : [])
       guard var failure = try schema.refusal(of: part, isShared: isShared, &budget) else {
         continue
@@ -220,7 +225,7 @@ extension ServiceContext {
         var inheriting = step
         inheriting.payload = []
         var payload = Payload(bytes: step.payload, contentType: "", path: flow.path(ofStep: index))
-        (payload.inherited, payload.isOwn) = (declared, true)
+        payload.isOwn = true
         if !step.runsJob, !declared.isEmpty, let own = given[flow.job.name]?.schema {
           payload.isOverride = true
           pairs.append((PayloadRule(schema: own), payload))

@@ -108,8 +108,7 @@ struct HandlerPlan: Sendable {
     try writeInput(payload: payload, for: start.user, in: scratch)
     // A plain command starts in another directory and uses the host's /tmp, so it never sees this one.
     let usesWork =
-      !isCommand || launch.workspace || launch.outsideWorkspace || launcherCall != nil
-      || start.limits.scratch != .zero
+      !isCommand || launch.workspace || launcherCall != nil || start.limits.scratch != .zero
     if usesWork, !hasProcess { try HostFiles.makeDirectories(start.directory) }
 
     var host = defaultVariables(of: start, in: scratch)
@@ -121,11 +120,7 @@ struct HandlerPlan: Sendable {
     variables.merge(attemptVariables(input: inputDirectory(scratch))) { $1 }
     try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
     var warnings: [String] = []
-    if launch.outsideWorkspace {
-      if start.directoryIsHome {
-        (start.directory, start.directoryIsHome) = ("\(scratch)/\(HandlerPlan.work)", false)
-      }
-    } else if launch.workspace {
+    if launch.workspace {
       start.writable = try openWorkspace(for: start, warnings: &warnings).map { [$0] } ?? []
       variables["CARILLON_WORKSPACE_LOST"] = warnings.isEmpty ? nil : "1"
       let path = start.writable.first ?? "\(scratch)/\(HandlerPlan.work)"

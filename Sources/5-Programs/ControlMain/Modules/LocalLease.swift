@@ -91,13 +91,27 @@ struct LocalLease {
     if !step.runsJob { definition.describeProcess(ofStep: step.name, in: &lease) }
     (lease.step, lease.item, lease.launch) = (step.name, item, lease.launch ?? Launch())
     lease.launch?.collectOutputs = true
+    let inputs = step.inputValues(payload: lease.payload, parameters: named.parameters, item: item)
     if !step.payload.isEmpty {
       let own = step.runsJob ? nil : named.parameters
       lease.payload = own?.payload(ofStep: step.payload, inRun: lease.payload) ?? step.payload
     } else if step.runsJob, item.isEmpty, let flow = named.parameters {
       lease.launch?.flowParameterSchemas = [String(decoding: flow.source, as: UTF8.self)]
     }
-    if step.runsJob, !item.isEmpty { lease.payload = item }
+    let isItemPayload = step.runsJob && !item.isEmpty && !step.readsItem
+    if isItemPayload { lease.payload = item }
+    let own = JobParameters.members(of: isItemPayload ? item : step.payload) ?? []
+    for input in inputs {
+      guard let parameter = definition.parameters?.all.first(where: { $0.name == input.key }) else {
+        let prefix = step.runsJob && input.key != input.key.lowercased() ? "CARILLON_INPUT_" : ""
+        lease.launch?.environment.insert(Label(prefix + input.key, input.value), at: 0)
+        continue
+      }
+      guard own.value(named: input.key) == nil, var all = JobParameters.members(of: lease.payload)
+      else { continue }
+      all.set(input.key, to: (try? parameter.value(of: input.value)) ?? .string(input.value))
+      lease.payload = Bytes(JSON.object(all).encoded.utf8)
+    }
     if let timeout = step.timeout { (lease.timeout, lease.deadlineTime) = (timeout, now + timeout) }
     if let retries = step.retries { lease.maxAttempts = retries + 1 }
     return lease

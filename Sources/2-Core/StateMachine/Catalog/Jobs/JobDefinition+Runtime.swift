@@ -50,3 +50,17 @@ extension JobDefinition {
     resource = job.encoded()
   }
 }
+
+extension FlowStep {
+  /// Returns the inputs that do not come from other steps, for a step that runs outside a cluster.
+  public func inputValues(payload: [UInt8], parameters: JobParameters?, item: [UInt8]) -> [Label] {
+    let values = parameters?.values(in: payload) ?? []
+    let scope = ValueScope(payload: payload, parameters: values, members: [], item: item)
+    return inputs.compactMap { input in
+      ValueSource(parsing: input.value).flatMap(scope.value).map { Label(input.key, $0.plainText) }
+    }
+  }
+
+  /// Whether the step's inputs take its item apart, so that the item is not its payload.
+  public var readsItem: Bool { inputs.contains { ValueSource(parsing: $0.value)?.field == .item } }
+}
