@@ -82,11 +82,14 @@ extension Job {
       if earlier[index].spread != step.spread, step.on.isEmpty, other?.choosesWorkers != true {
         job.steps[index].spread = false
       }
-      guard other?.steps.isEmpty == false else { continue }
-      if earlier[index].shareWorkspace != step.shareWorkspace {
+      let isFlow = other?.steps.isEmpty == false
+      let leaves = step.spread ?? (other?.placement?.required.isEmpty == false)
+      if earlier[index].shareWorkspace != step.shareWorkspace, isFlow || leaves {
         job.steps[index].shareWorkspace = false
       }
-      if earlier[index].retryScope != step.retryScope { job.steps[index].retryScope = .flow }
+      if earlier[index].retryScope != step.retryScope, isFlow {
+        job.steps[index].retryScope = .flow
+      }
     }
     return job
   }

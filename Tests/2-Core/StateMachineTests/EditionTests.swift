@@ -183,7 +183,9 @@ import Units
       let other = step.runsJob ? jobs[step.jobName] : nil
       let isFlow = other?.steps.isEmpty == false
       job.steps[index].spread = !step.on.isEmpty || step.spread ?? (other?.placement != nil)
-      job.steps[index].shareWorkspace = step.shareWorkspace ?? !isFlow || !job.workspace
+      job.steps[index].shareWorkspace =
+        step.shareWorkspace ?? !(isFlow || step.spread ?? (other?.placement != nil))
+        || !job.workspace || !step.runsJob
       if !isFlow || step.retries == nil || step.retryScope == .unspecified {
         job.steps[index].retryScope = .flow
       }

@@ -211,6 +211,7 @@ class Flows(ConsoleTest):
         self.field("Hosts").fill("role = web")
         self.fill_step(1, name="restart", runs="Another job")
         self.add_step(name="restore", runs="Another job", job="restart", when="Always")
+        self.fill_step(2, undoes="all")
         self.press("Create")
         self.sees("1 canary host first", "in waves of 100%")
         self.press("Run…", "Run")
