@@ -48,6 +48,7 @@ class Editions(NodeCase):
         self.assertIn("unknown edition '2026': use 2027", str(refused.json))
 
     def test_a_file_means_the_same_everywhere(self):
+        self.worker("w")
         warned = self.apply(FLOW, CARILLON_EDITION="2027").stderr
         self.assertRegex(warned, "(?s)step 'each'.* spread.*step 'page'.* undoes")
         self.assertNotIn("edition", self.job("flow"))
@@ -70,6 +71,7 @@ class Editions(NodeCase):
         self.assertNotIn("spread", str(self.job("flow")))
 
     def test_an_upgrade_changes_jobs_or_prints_the_lines_for_their_source(self):
+        self.worker("w")
         self.apply(FLOW)
         self.apply(FLOW.replace("flow", "owned"), "--owner", "git")
         listener = {"name": "l", "event": "execution.completed", "command": SCRIPT}
