@@ -5,7 +5,7 @@ import os
 import subprocess
 
 from modules import NodeCase, write
-from nodes import ROOT
+from nodes import ROOT, Cluster
 from releases import old_clusterd
 
 SCRIPT = "false\necho continued"
@@ -98,6 +98,20 @@ class Editions(NodeCase):
         self.ctl("module", "init", self.folder / "new", "--language", "sh")
         self.ctl("module", "apply", self.folder / "new")
         self.assertIn("all jobs already", self.ctl("job", "upgrade", "--all").stdout)
+
+    def test_an_earlier_cluster_accepts_only_jobs_without_an_edition(self):
+        cluster = self.enterContext(Cluster(1, programs=old_clusterd("5fb6ca8").parent))
+        cluster.machine_version = 11
+        cluster.start()
+        self.endpoint = cluster.endpoints
+        self.apply("    edition: none" + FLOW)
+        self.ctl("job", "update", "flow", "--unset-step", "each")
+        for words in [
+            ("job", "upgrade", "flow"),
+            ("run", "--edition", "2027", "--", "true"),
+            ("module", "apply", ROOT / "cluster/examples/nightly-etl"),
+        ]:
+            self.assertIn("has no editions yet", self.ctl(*words, status=None).stderr)
 
     def test_an_earlier_clusterctl_keeps_what_it_cannot_see(self):
         program = old_clusterd("5fb6ca8").with_name("clusterctl")
