@@ -192,6 +192,16 @@ extension ServiceContext {
   /// `first` has passed.
   func stepPayloadCheck(of command: Command, after first: StateCheck?) -> StateCheck? {
     let defined = node.readMachine { $0.definedJobs(of: command) } ?? []
+    for flow in defined {
+      for (index, step) in flow.job.steps.prefix(StateMachine.maxSteps).enumerated() {
+        let problems = step.inputs.lazy.compactMap {
+          VariableName.problem(of: $0.key, kind: "input")
+        }
+        guard let problem = problems.first else { continue }
+        let failure = Failure.field(flow.path(ofStep: index) + "inputs", .fieldInvalid, problem)
+        return { done in done(failure) }
+      }
+    }
     guard
       defined.contains(where: {
         $0.job.steps.contains { !$0.payload.isEmpty } || !$0.newSchedules.isEmpty

@@ -57,8 +57,8 @@ extension Rendering {
       """
     case FlowReason.outputMissing:
       "its condition or its list needs an output or a result that was not written or is not a number, "
-        + "or the result of a step with parts; correct the name or the value, or test an optional one with "
-        + "'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
+        + "or the result of a step with parts; correct the name or the value, or test an optional one "
+        + "with 'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
     case FlowReason.outputDenied:
       "an output of another job may not set a parameter of job '\(part.job)'; set the value "
         + "in the step's payload, or name the output in the step's inputs"
@@ -71,8 +71,8 @@ extension Rendering {
     case FlowReason.hostAway: "the host stayed offline"
     case FlowReason.hostUnsuitable:
       "the host cannot run this job: check the job's placement, queue, user and module, or let a step "
-        + "leave its run's host with 'on' or 'spread'. An SSH host runs only commands without a launcher, "
-        + "sandbox, workspace or strict limits"
+        + "leave its run's host with 'on' or 'spread'. An SSH host runs only commands without a "
+        + "launcher, sandbox, workspace or strict limits"
     case FlowReason.noHosts, FlowReason.tooLarge:
       error(of: FlowEnd(Flow(source: .init())), reason: part.endReason)
     case "REFUSED": "its approval was rejected"

@@ -12,8 +12,8 @@ struct StepProblem {
   }
 }
 
-/// The rule "Values": a step gets the run's values, then the outputs before it, then its inputs and its own
-/// payload. Each reaches the step as a parameter if its job declares one, and otherwise as a variable.
+/// The rule "Values": a step gets the run's values, then the outputs before it, then its inputs and its
+/// own payload. Each reaches the step as a parameter if its job declares one, and else as a variable.
 extension StateMachine {
   /// A value that a part may receive. Of several with one name, the first counts.
   private struct Offer {

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// The rules "Place" and "Files": the steps, items and sub-flows of a run use its host, and a cleanup step
-/// uses the host of its work (decision 0066). `+Sites` keeps waiting parts bound to these hosts.
+/// The rules "Place" and "Files": the steps, items and sub-flows of a run use its host, and a cleanup
+/// step uses the host of its work (decision 0066). `+Sites` keeps waiting parts bound to these hosts.
 extension StateMachine {
   /// Gives a step its placement, and the site that it follows.
   func place(
@@ -47,13 +47,14 @@ extension StateMachine {
         && (version.map(choosesWorkers) == true || mutations.contains(.spreadsJobSteps)))
   }
 
-  /// Returns whether a job says where it runs: with a selector or a target, or with a handler that only
-  /// certain workers provide.
+  /// Returns `Job.choosesWorkers` without decoding the job.
   func choosesWorkers(_ version: Int32) -> Bool {
-    !jobs[version: version].placement.required.isEmpty
-      || jobs[version: version].definition.policy.flow?.value.target?.isSpread == true
-      || !jobs[version: version].definition.handler.isEmpty
-        && jobs[version: version].definition.module.isEmpty
+    var job = Job(
+      module: jobs[version: version].definition.module,
+      handler: jobs[version: version].definition.handler)
+    job.placement = jobs[version: version].placement
+    job.target = jobs[version: version].definition.policy.flow?.value.target
+    return job.choosesWorkers
   }
 
   func hasWorkspace(_ version: Int32) -> Bool {

@@ -3,7 +3,7 @@ import Units
 
 /// The value of one output name, after the outputs of several steps have been merged.
 struct StepOutput {
-  /// The limit on a value that a sub-flow or a step with items returns. A variable must stay below 128 KiB.
+  /// The limit on a value that a sub-flow or a step with items returns. Linux allows 128 KiB.
   static let maxReturnedBytes = 64 << 10
 
   var name: String

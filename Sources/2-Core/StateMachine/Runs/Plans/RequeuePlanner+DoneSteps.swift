@@ -3,8 +3,8 @@ import Units
 
 /// Treats failed steps as done, before the requeue is planned.
 extension RequeuePlanner {
-  /// Returns the members of an ended flow without the marks of an earlier requeue, and with the named steps
-  /// counted as completed.
+  /// Returns the members of an ended flow without the marks of an earlier requeue, and with the named
+  /// steps counted as completed.
   func treating(_ paths: [String], asDoneIn members: [FlowMember], note: String) throws(Refusal)
     -> [FlowMember]
   {

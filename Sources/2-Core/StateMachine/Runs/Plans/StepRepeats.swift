@@ -13,7 +13,7 @@ struct StepRepeats {
     var invalidates = false
     /// Whether the step continues work that an earlier requeue planned without the steps after it.
     var restores = false
-    /// The step before this one that may change the inputs of its kept work, if that work is then repeated.
+    /// The earlier step that may change the inputs of this step's kept work, which is then repeated.
     var changedBy: String?
 
     var runs: Bool { reason != .kept && reason != .stillSkipped }

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// How a run of machine version 11 creates and places its parts. Only command steps follow the run's host.
-/// This code is frozen.
+/// How a run of machine version 11 creates and places its parts. Only command steps follow the run's
+/// host. This code is frozen.
 extension StateMachine {
   mutating func createMemberInVersion11(
     _ index: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput

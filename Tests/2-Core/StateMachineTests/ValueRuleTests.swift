@@ -1,0 +1,165 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// The rule "Values".
+@Suite struct ValueRuleTests {
+  private var bench = FlowBench()
+
+  /// The ways of writing the step `use`, which must all receive the same values.
+  @Test(
+    arguments: ["use", "use=bare", "use=declaring", "x=sub", "x=declaringSub"],
+    [
+      ("", "env=prod mode=safe tag=v2"), (#"{"mode":"own"}"#, "env=prod mode=own tag=v2"),
+      ("input.mode=outputs.first.tag", "env=prod mode=v1 tag=v2"),
+    ])
+  mutating func aStepGetsTheRunsValuesThenOutputsThenItsOwn(step: String, own: (String, String))
+    throws
+  {
+    let params = ["env=dev", "mode=slow", "tag="]
+    try bench.define("bare")
+    try bench.define("declaring", params: params)
+    try bench.define("sub", ["use=bare"])
+    try bench.define("declaringSub", ["use"], params: params)
+    try bench.define("f", ["first", "second:first", "\(step):second \(own.0)"], params: params)
+    bench.outputs = ["first": "tag=v1 mode=safe", "second": "tag=v2"]
+    _ = try bench.start(#"{"env":"prod"}"#)
+    try bench.run()
+    #expect(bench.values("use") == own.1)
+  }
+
+  @Test mutating func withoutAnEditionAnOutputOnlyFillsAParameterWithoutAValue() throws {
+    bench.edition = nil
+    try bench.define("bare")
+    try bench.define("sub", ["inner"])
+    try bench.define(
+      "f", ["first", "x=sub:first", "use:x", "job=bare:x"],
+      params: ["mode=slow", "tag=", "env=dev"])
+    bench.outputs = ["first": "tag=v1 mode=safe dir=outer", "inner": "dir=inner new=1"]
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.values("use") == "dir=outer env=dev mode=slow new=1 tag=v1")
+    #expect(bench.values("job") == "dir=outer mode=safe new=1 tag=v1")
+  }
+
+  @Test(arguments: [("ann", true), ("ci", false)], ["use=deploy", #"use=deploy {"mode":"fast"}"#])
+  func anEventsUndeclaredValueReachesAJobOnlyIfItsSenderMayRunThatJob(
+    sender: (String, Bool), step: String
+  ) throws {
+    var bench = FlowBench(.withTwoTeams())
+    bench.node.grant("ci", .publisher)
+    try bench.define("deploy", params: ["env=dev", "mode=fast"])
+    #expect(try bench.define("f", [step]) { $0.event = "cut" }.isSuccess)
+    let event = PublishEventsRequest(events: [
+      EventDraft(name: "cut", payload: Bytes(#"{"env":"prod"}"#.utf8))
+    ])
+    #expect(bench.node.send(.publishEvents, event, principal: sender.0).isSuccess)
+    try bench.run()
+    #expect(bench.values("use") == (sender.1 ? "env=prod mode=fast" : ""))
+  }
+
+  @Test(arguments: [("", "failed OUTPUT_DENIED"), ("input.env=outputs.x.env", "completed")])
+  func anotherJobsOutputSetsAParameterOnlyThroughAnInput(option: String, end: String) throws {
+    var bench = FlowBench(.withTwoTeams())
+    try bench.define("sub", ["inner"])
+    try bench.define("f", ["x=sub", "use:x \(option)"], params: ["env=dev"])
+    bench.outputs = ["inner": "env=prod"]
+    let id = try bench.start()
+    try bench.run()
+    #expect(bench.end(id) == end)
+  }
+
+  @Test(arguments: [
+    (["use:users,orders"], "orders", "failed OUTPUT_AMBIGUOUS", ""),
+    (["use:users,orders"], "users", "completed", "file=users"),
+    (
+      ["use:users,orders input.u=outputs.users.file", "last:use"], "orders", "completed", "u=users"
+    ),
+    (
+      ["use:users,orders input.u=outputs.users.file -- cat $file"], "orders",
+      "failed OUTPUT_AMBIGUOUS", ""
+    ),
+    (
+      ["third:users,orders input.u=outputs.users.file", "use:third"], "orders", "completed",
+      "file=third"
+    ),
+    (["use when=always undoes=users"], "orders", "completed", "file=users"),
+    (["use when=always undoes=none"], "orders", "completed", ""),
+  ])
+  mutating func unorderedWritersMustAgree(
+    steps: [String], second: String, end: String, values: String
+  ) throws {
+    try bench.define("f", ["users", "orders"] + steps)
+    bench.outputs = ["users": "file=users", "orders": "file=\(second)", "third": "file=third"]
+    let id = try bench.start()
+    try bench.run()
+    #expect([bench.end(id), bench.values("use")] == [end, values])
+    if end != "completed" { #expect(bench.node.flowTop(id).error.contains("'users' and 'orders'")) }
+  }
+
+  @Test mutating func subFlowsAndItemsReturnTheirOutputs() throws {
+    try bench.define("sub", ["one", "two:one"])
+    try bench.define("load", params: ["table", "n:integer"])
+    try bench.define(
+      "f",
+      [
+        "x=sub", #"each for-each=/outputs/x/list condition="outputs.x.n = 2""#,
+        "use=load for-each=/outputs/each/name input.table=item", "last:use",
+      ])
+    bench.outputs = ["one": #"n=1 list=["p","q"]"#, "two": "n=2", "each": "name=t_ITEM"]
+    let id = try bench.start()
+    #expect(try [bench.run(), bench.end(id)] == ["one two each each use use last", "completed"])
+    let shared = "list=[\"p\",\"q\"] n=2 name=t_p\nt_q"
+    #expect(bench.values("use") == "\(shared) table=t_p | \(shared) table=t_q")
+  }
+
+  @Test(arguments: [
+    ("outputs.a.v = params.v", "a b"), ("outputs.a.v != params.v", "a"),
+    ("outputs.a.short = params.v", "a"),
+    ("outputs.a.n > params.n", "a b"), ("params.n >= outputs.a.n", "a"),
+    ("outputs.a.n = results.a.n", "a b"),
+    ("results.a.tags:payload.tag", "a b"), ("payload.none != params.v", "a"),
+    (#"params.v = "params.v""#, "a"),
+    ("outputs.a.none = params.v", "fails"), ("params.v != results.a.none", "fails"),
+    ("payload.tag < outputs.a.n", "fails"), ("results.a.chnaged = true", "fails"),
+    ("results.a.chnaged:*", "a"),
+    ("params.v = $v", "rejected"), ("params.v = params.w", "rejected"),
+    ("params.v = outputs.b.v", "rejected"),
+  ])
+  mutating func aConditionComparesTwoValues(condition: String, expected: String) throws {
+    let outcome = try bench.define("f", ["a", "b:a"], params: ["v=1.10", "n:integer=9"]) {
+      $0.steps[1].condition = condition
+    }
+    #expect(outcome.isSuccess == (expected != "rejected"))
+    guard outcome.isSuccess else { return }
+    (bench.outputs["a"], bench.results["a"]) = ("v=1.10 short=1.1 n=010", #"{"n":10,"tags":["x"]}"#)
+    let id = try bench.start(#"{"tag":"x"}"#)
+    let steps = try bench.run()
+    #expect((bench.end(id) == "failed OUTPUT_MISSING" ? "fails" : steps) == expected)
+  }
+
+  @Test(arguments: [
+    ("rm -r \"$dir/\"", false), ("echo dir=${dir}", false), ("echo ${dir:-none} $dir", true),
+    ("[ -n \"$dir\" ] && rm -r \"$dir\"", true), ("dir=/tmp; ls $dir", true),
+    ("for dir in a; do ls $dir; done", true),
+    ("echo $HOME \\$dir", true),
+  ])
+  mutating func aStepDoesNotRunWithTheEmptyOutputOfASkippedStep(command: String, runs: Bool) throws
+  {
+    try bench.define("writer") { $0.command = #"echo "dir=$(mktemp -d)" >> "$CARILLON_OUTPUT""# }
+    try bench.define("f", [#"a=writer condition="payload.x:*""#, "b", "use:a,b -- \(command)"])
+    let id = try bench.start()
+    try bench.run()
+    #expect(bench.end(id) == (runs ? "completed" : "failed OUTPUT_MISSING"))
+  }
+
+  @Test(arguments: [
+    "input.x=item", "input.x=results.a.y", "input.x=outputs.a", "input.x=outputs.b.y",
+    "input.x=params.y", "input.x=y",
+  ])
+  mutating func anInputNeedsASourceThatExists(option: String) throws {
+    #expect(try bench.define("f", ["a", "b:a \(option)"]).failure?.code == .invalidArgument)
+  }
+}
