@@ -19,6 +19,10 @@ import Units
     ),
     (["a", "undo:a when=failure undoes=a", "next:a,undo"], "", "a next", "a next"),
     (["a", "undo:a when=failure undoes=a", "next:undo"], "", "a next", "a"),
+    (
+      ["a", "undo:a when=failure undoes=a", "tidy:undo when=always undoes=none", "next:tidy"], "",
+      "a tidy next", "a tidy next"
+    ),
     (["a", "tidy:a when=always undoes=none", "next:tidy"], "a", "a tidy", "a tidy"),
     (["a", "undo:a when=failure undoes=a", "b:a"], "b", "a b undo", "a b"),
     (["a", "page:a when=failure undoes=none", "b:a"], "b", "a b", "a b"),

@@ -124,7 +124,7 @@ import Units
     }
   }
 
-  @Test mutating func jobStepsInheritOnlyTheParametersThatTheFlowDeclares() throws {
+  @Test mutating func jobStepsInheritTheRunsValuesDespiteTheirOwnPayload() throws {
     func schema(_ names: String...) -> Bytes {
       let all = names.map { #""\#($0)":{"x-variable":true,"default":"dev"}"# }
       return Bytes(#"{"properties":{\#(all.joined(separator: ","))}}"#.utf8)
@@ -140,7 +140,7 @@ import Units
     for expected in [["prod"], ["prod", "qa"]] {
       try run(on: "a")
       let payloads = leases.map { String(decoding: $0.payload, as: UTF8.self) }
-      #expect(payloads == expected.map { #"{"env":"\#($0)","mode":"dev"}"# })
+      #expect(payloads == expected.map { #"{"env":"\#($0)","mode":"x"}"# })
       let checked = leases.map { $0.launch?.flowParameterSchemas.joined().contains("env") == true }
       #expect(checked == expected.map { $0 == "prod" })
     }

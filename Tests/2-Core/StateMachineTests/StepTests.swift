@@ -60,7 +60,7 @@ import Units
     #expect(try node.runToEnd() == "end")
   }
 
-  @Test mutating func alwaysRunsAfterACancellationAndKeepsTheKey() throws {
+  @Test mutating func cleanupRunsAfterACancellationAndKeepsTheKey() throws {
     node.stepJob("f", ["a", "b:a", "undo failure", "end always"])
     let id = node.enqueue("f") { $0.dedupKey = "k" }
     let first = try node.startParts()[0].grant
@@ -71,7 +71,7 @@ import Units
     let next = node.enqueue("f") { $0.dedupKey = "k" }
     #expect(try node.runToEnd() == "")
     node.fail(first, .cancelled)
-    #expect(try node.runToEnd() == "end | a | b | end")
+    #expect(try node.runToEnd() == "undo | end | a | b | end")
     #expect([id, next].map { node.flowTop($0).state } == [.cancelled, .completed])
   }
 

@@ -328,7 +328,7 @@ import Units
       { $0.environment = [Label("env", "")] }, { $0.launcher = "ssh" },
       { $0.launcherOptions = [Label("host", "x")] }, { ($0.command, $0.user) = ("", "root") },
       { $0.secrets = [SecretReference(name: "key", delivery: .descriptor(3))] },
-      { ($0.forEach, $0.command) = ("/payload", ">$CARILLON_OUTPUT") }, { $0.user = "valid" },
+      { ($0.forEach, $0.inputs) = ("/payload", [Label("a-b", "item")]) }, { $0.user = "valid" },
     ]
     for (index, change) in changes.enumerated() {
       let outcome = node.stepJob("f", ["a"]) {

@@ -147,16 +147,15 @@ extension StateMachine {
     else { return }
     let (host, worker) = (hostLabel(of: slot), sessions[session].name)
     let (owner, root) = (options.siteOwner, hostOwner(of: options.siteOwner))
-    let before = [owner, root].map { flows[$0]?.progress.site }
-    if options.boundHost.isEmpty, before[1]?.host.isEmpty == true {
-      flows.update(root, &output) { $0.site.host = host }
-    }
+    let isFirst = options.boundHost.isEmpty && flows[root]?.progress.site.host.isEmpty == true
+    if isFirst { flows.update(root, &output) { $0.site.host = host } }
+    let opensWorkspace =
+      !options.sharesOnlyHost && flows[owner]?.progress.site.worker.isEmpty == true
     flows.update(owner, &output) {
-      guard $0.site.worker.isEmpty else { return }
-      if owner != root { $0.site.host = host }
-      if !options.sharesOnlyHost { ($0.site.host, $0.site.worker) = (host, worker) }
+      if opensWorkspace || owner != root && $0.site.worker.isEmpty { $0.site.host = host }
+      if opensWorkspace { $0.site.worker = worker }
     }
-    if before != [owner, root].map({ flows[$0]?.progress.site }) { rebindParts(of: root, &output) }
+    if isFirst || opensWorkspace { rebindParts(of: isFirst ? root : owner, &output) }
     var site = flows[owner]?.progress.site
     site?.lostHosts = []
     if options.sharesOnlyHost { site = site?.withoutWorkspace }

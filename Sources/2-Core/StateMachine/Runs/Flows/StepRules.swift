@@ -36,17 +36,17 @@ struct StepRules {
   private func verdict(onWork index: Int, _ before: [FlowMember]) -> Verdict {
     let needs = members[index].needs
     if before.contains(where: \.isRejected) || needs.contains(where: hasFailed) { return .skip() }
-    var (open, seen) = (needs, Set(needs))
-    while let need = open.popLast() {
-      guard isTransparent(need), !mutations.contains(.runsAfterSkippedBranches) else {
-        if members[need].status == .ended || isTransparent(need) { return .run }
-        continue
-      }
-      let earlier = namedNeeds(of: need)
-      if earlier.isEmpty { return .run }
-      open += earlier.filter { seen.insert($0).inserted }
+    let (through, direct) = (needs.filter(isTransparent), needs.filter { !isTransparent($0) })
+    if needs.isEmpty || direct.contains(where: { members[$0].status == .ended }) { return .run }
+    if !through.isEmpty, mutations.contains(.runsAfterSkippedBranches) { return .run }
+    var (open, seen) = (through, Set(through))
+    while let cleanup = open.popLast() {
+      let earlier = namedNeeds(of: cleanup)
+      let work = earlier.filter { !members[$0].rule.isCleanup }
+      if earlier.isEmpty || work.contains(where: { members[$0].status == .ended }) { return .run }
+      open += earlier.filter { members[$0].rule.isCleanup && seen.insert($0).inserted }
     }
-    return needs.isEmpty ? .run : .skip(reason: FlowReason.branchSkipped)
+    return .skip(reason: FlowReason.branchSkipped)
   }
 
   /// Returns whether a cleanup step stands for the steps before it.
