@@ -47,19 +47,25 @@ import Units
     #expect(!node.machine.allSchedules[0].isPaused)
   }
 
-  @Test func stoppedBackfillIgnoresAStepInFlightAndWaitsForItsLiveRuns() throws {
+  @Test func stoppedBackfillIgnoresAStepInFlight() throws {
     var node = SingleNode.backfilling()
-    let id = try node.backfill(days: 1_002, .allow, stops: true)
+    let id = try node.backfill(days: 3, stops: true)
     var step = OperationStepCommand(for: try #require(node.machine.operations[id]))
-    (step.dueTimes, step.scheduleVersion) = ([SingleNode.day(1_000)], 1)
-    let grants = node.startAll()
-    node.fail(grants[0])
+    (step.dueTimes, step.scheduleVersion) = (
+      [SingleNode.day(1)], node.machine.allSchedules[0].number
+    )
+    node.fail(try #require(node.startAll().first))
     node.propose(.operationStep, step.encoded())
+    #expect(try counts(node.advanceBackfill(id)) == [0, 1, 0, 0])
+  }
+
+  @Test func stoppedBackfillWaitsForItsLiveRunsAndListsAHundredFailures() throws {
+    var node = SingleNode.backfilling()
+    let id = try node.backfill(days: 102, .allow, stops: true)
+    for grant in node.startAll().dropLast() { node.fail(grant) }
     let stopping = try node.advanceBackfill(id)
-    #expect(stopping.state == .running && counts(stopping) == [0, 1, 0, 999])
-    for grant in grants[1...100] { node.fail(grant) }
-    let later = try node.advanceBackfill(id)
-    #expect(later.failed == 101 && later.failedRuns.count == 100)
+    #expect(stopping.state == .running && counts(stopping) == [0, 101, 0, 1])
+    #expect(stopping.failedRuns.count == 100)
   }
 
   @Test func cancelledRunFailsTheBackfillButNotTheJob() throws {

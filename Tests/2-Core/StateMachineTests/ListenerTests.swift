@@ -69,8 +69,8 @@ import Units
     try node.expectSameAfterRestart()
   }
 
-  @Test func aRequeueWaitsForTheRunWithTheSameEventKey() throws {
-    var node = SingleNode()
+  @Test func aRequeueWaitsForTheRunWithTheSameEventKeyUnderVersion11() throws {
+    var node = SingleNode(version: 11)
     node.listen(#""coalesce":true"#)
     let session = node.session()
     try node.changeVM("1", key: "a")
