@@ -20,7 +20,8 @@ import YAML
     """#,
     "exclusions": #"[{"cron": "@daily", "span": "1h", "zone": "UTC"}]"#, "edition": "2027",
     "launcher_options": #"{"port": 22}"#, "interval": #"{"every": 7, "unit": "week"}"#,
-    "target.count": "3", "content_type": #""application/json""#, "notify.remind_every": #""7h""#,
+    "retry.backoff": #""fixed""#, "target.count": "3", "content_type": #""application/json""#,
+    "notify.remind_every": #""7h""#,
   ]
 
   /// The other fields that a field, or any field of a message, needs.
@@ -76,7 +77,8 @@ import YAML
     let file = try FileObject.documents(file: isYAML ? "j.yaml" : "j.json", text: Bytes(job.utf8))
     var wanted = try WantedJob(file[0])
     wanted.job.module = "m"
-    let stated = try JobValidation.definition(wanted.job).effectiveMessage
+    let stated = try JobValidation.definition(JobPlan(wanted, in: StoredJobs()).statedJob)
+      .effectiveMessage
     let handler = try Manifest(parsing: manifest(of: job, isYAML: isYAML).json).handlers[0]
     var schedules = handler.schedules
     if !handler.schedule.isEmpty {
