@@ -53,6 +53,25 @@ import Units
     #expect(bench.hosts == "lb lb")
   }
 
+  @Test(arguments: [("x spread", 2027), ("x for-each=/payload/list", nil)] as [(String, UInt32?)])
+  mutating func aCommandThatSpreadsKeepsTheFlowsPlacement(step: String, edition: UInt32?) throws {
+    bench.edition = edition
+    try bench.define("f", [step]) { $0.placement = Placement(required: "role = lb") }
+    _ = try bench.start(#"{"list":[1]}"#)
+    try bench.run()
+    #expect(bench.hosts == "lb")
+  }
+
+  @Test(arguments: ["undo", "undo=plain", "undo=sub"])
+  mutating func aCleanupStepRunsWhereItsWorkRanHoweverItIsWritten(cleanup: String) throws {
+    try bench.define("plain")
+    try bench.define("sub", ["one"])
+    try bench.define("f", ["x on=role=web", "\(cleanup) when=always undoes=x"])
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.hosts == "a a")
+  }
+
   @Test(arguments: [(false, false), (true, false), (true, true)])
   mutating func aRunMovesOnlyIfItAndItsSubFlowMay(outer: Bool, inner: Bool) throws {
     try bench.define("sub", ["stop", "start:stop retries=1 retry-delay=20s"]) { $0.mayMove = inner }

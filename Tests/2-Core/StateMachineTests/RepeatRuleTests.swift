@@ -159,6 +159,26 @@ import Units
         == (isCancelled ? ["", "cancelled"] : ["slow", "completed"]))
   }
 
+  @Test(arguments: ["create", "create=sub"])
+  mutating func workThatWaitsForItsRetryIsRolledBackWithItsOutputs(step: String) throws {
+    (bench.failing, bench.outputs["create"]) = (["create"], "vm=1")
+    try bench.define("sub", ["create"])
+    try bench.define(
+      "f", ["\(step) retries=1 retry-delay=1m", "destroy when=failure undoes=create"])
+    let id = try bench.start()
+    try bench.run()
+    bench.node.cancel(id)
+    #expect(try [bench.run(), bench.values("destroy")] == ["destroy", "vm=1"])
+  }
+
+  @Test mutating func aStepAfterASkippedRollbackViolatesNoInvariant() throws {
+    bench.hanging = ["last"]
+    try bench.define("f", ["x", "undo when=failure undoes=x", "last:undo"])
+    _ = try bench.start()
+    #expect(try bench.run() == "x last")
+    #expect(bench.node.machine.flowViolations == [])
+  }
+
   private mutating func approve() {
     for node in bench.node.machine.flows.all.keys.flatMap(bench.node.flowNodes)
     where node.execution?.approval?.decision == .waiting {

@@ -185,7 +185,9 @@ extension StateMachine {
       flows.update(member: index, of: options.parent, &output) {
         ($0.status, $0.inner) = (.ended, members)
         if $0.state != .completed, lacksApproval { $0.isRejected = true }
-        $0.hasStarted = $0.hasStarted || members.contains(where: \.hasStarted)
+        // A flow that waits for its retry has planned its steps again, although they have started.
+        let hasRepeated = flow.source.kind == .steps && flow.progress.waveStart != .epoch
+        $0.hasStarted = $0.hasStarted || hasRepeated || members.contains(where: \.hasStarted)
         $0.hasFailedCleanup = flow.hasFailedCleanup || $0.rule.isCleanup && $0.isFailure
       }
       flows.wake(options.parent, at: time, &output)

@@ -38,7 +38,10 @@ extension StateMachine {
       }
       let needs = member.needs.map { flow.members[$0] }
       let ignoresFailures = flow.source.policy == .ignore || member.rule.isCleanup
-      if !needs.allSatisfy({ ignoresFailures ? $0.isOver : $0.hasSucceeded || $0.isBypassed }) {
+      if !needs.allSatisfy({
+        ignoresFailures || $0.rule.isCleanup && !$0.isFailure
+          ? $0.isOver : $0.hasSucceeded || $0.isBypassed
+      }) {
         found.append("\(member.label) is running before the steps that it needs")
       }
       if !hasBegunFlow(id), !member.state.isTerminal {

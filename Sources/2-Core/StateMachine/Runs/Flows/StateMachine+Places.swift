@@ -37,7 +37,8 @@ extension StateMachine {
       options.siteOwner = above.hasOwnSite ? parent.id : above.siteOwner
       options.sharesOnlyHost = !usesWorkspace
     }
-    let inherited = stays || !choosesWorkers(version) ? parent.placement?.fixed : nil
+    let inherited =
+      stays || !step.runsJob || !choosesWorkers(version) ? parent.placement?.fixed : nil
     new.placement = PlacementRule(parent.placement, fixedTo: own.narrowing(inherited))
   }
 
@@ -117,13 +118,19 @@ extension StateMachine {
         hostOfWork(cleanedUpBy: $0, in: above.parent, item: (index, members[index].input))
       }
     }
-    guard members[index].rule.isCleanup, let definition = definition(ofFlow: id) else { return nil }
+    guard flow.source.kind == .steps, members[index].rule.isCleanup || isCleanupPart(above),
+      let definition = definition(ofFlow: id)
+    else { return nil }
     func leaves(_ member: FlowMember) -> Bool {
       leavesHost(definition[step: member.name], running: version(ofPart: member.job, in: id))
     }
     let cleanup = definition[step: members[index].name]
-    guard !leaves(members[index]), !cleanup.undoesNothing else { return nil }
+    guard !leaves(members[index]) else { return nil }
     let on = definition.steps.selector(of: cleanup)
+    // The steps of a sub-flow that is a cleanup step run where that cleanup step would.
+    let outer =
+      on.isEmpty ? above.memberIndex.flatMap { hostOfWork(cleanedUpBy: $0, in: above.parent) } : nil
+    guard cleanup.isCleanup, !cleanup.undoesNothing else { return outer }
     let work = members.ancestors(of: index).map { members[$0] }.filter {
       !$0.rule.isCleanup && (cleanup.undoes.isEmpty || cleanup.undoes.contains($0.name))
         && definition[step: $0.name].on.utf8.elementsEqual(on.utf8)
@@ -135,7 +142,7 @@ extension StateMachine {
         if !host.isEmpty { return host }
       }
     }
-    return work.first { !$0.ranOn.isEmpty && !leaves($0) }?.ranOn
+    return work.first { !$0.ranOn.isEmpty && !leaves($0) }?.ranOn ?? outer
   }
 
   /// Records the host on which a part starts. The first part to start chooses the run's host, so a later

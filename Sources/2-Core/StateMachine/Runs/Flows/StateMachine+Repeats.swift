@@ -83,9 +83,11 @@ extension StateMachine {
     planner.liveWorkspace =
       flows[options.hasOwnSite ? id : options.siteOwner]?.progress.site.workspace
     let plan = planner.resume(flow.closedMembers, from: [])
-    let members = stepMembers(of: slot, flow.source, after: plan.members)
-    for (index, member) in members.enumerated() {
-      flows.update(member: index, of: id, &output) { $0 = member }
+    var members = stepMembers(of: slot, flow.source, after: plan.members)
+    for (index, old) in flow.members.enumerated() {
+      // As for a retried command, cleanup gets the failed attempt's outputs until a retry replaces them.
+      if old.hasFailed, !flow.cleansUpFirst { members[index].outputs = old.outputs }
+      flows.update(member: index, of: id, &output) { [member = members[index]] in $0 = member }
     }
     flows.update(flow.source.top, &output) { $0.size = $0.size + members.size - flow.members.size }
     var (backoff, generator) = (
