@@ -38,9 +38,7 @@ package enum GraphCheck: String, CaseIterable, Sendable {
       upgraded.jobs = graph.jobs.mapValues { $0.upgraded(to: .of2027) }
       report.compare(new, script.play(upgraded, mutations), after: "an upgrade of the jobs")
       let raised = script.play(graph, version: Self.releasedVersion, raises: true, mutations)
-      var first = old
-      first.events.removeAll { $0.run > 0 }
-      report.compare(first, raised, after: "an upgrade of the cluster during the run")
+      report.compare(old.runs(before: 1), raised, after: "an upgrade of the cluster during the run")
       report.cases = GraphCorrection.remove(from: &old, &new, graph)
       report.compare(old, new, after: "an upgrade of the cluster")
       return report
@@ -50,11 +48,15 @@ package enum GraphCheck: String, CaseIterable, Sendable {
       if isAll || rewrite.hasSuffix("sub-flow") { cases += other.extractFlow(&random) }
       if isAll { cases += other.extractFlow(&random) }
       if isAll || rewrite.hasSuffix("jobs") {
-        cases += other.extractJobs(losesHost: script.losesHost, &random)
+        cases += other.extractJobs(
+          losesHost: script.losesHost, failsEarly: original.failsEarly, &random)
       }
       if isAll || rewrite.hasSuffix("steps") { cases += other.swapSteps(&random) }
       guard other.jobs != graph.jobs else { continue }
-      report.compare(original, script.play(other, mutations), after: rewrite)
+      let trace = script.play(other, mutations)
+      // A requeue repeats a whole sub-flow if some of its work is gone.
+      let end = isAll || rewrite.hasSuffix("sub-flow") ? original.restart : nil
+      report.compare(original.runs(before: end), trace, after: rewrite)
       report.cases.formUnion(cases)
     }
     report.cases.formUnion(original.history.flatMap { $0.split(separator: " ").map(String.init) })

@@ -2,8 +2,8 @@ import Messages
 
 /// The wrong results of release 0.5.0 that are corrected for jobs without an edition too.
 enum GraphCorrection: String, CaseIterable {
-  case noEmptyWorkspace, inheritedPlacement, cleanupFollowsWork, outputFillsParameter,
-    returnedOutput
+  case noEmptyWorkspace, inheritedPlacement, cleanupFollowsItem
+  case outputFillsParameter, returnedOutput
   case skippedBranch, joinAfterFailureStep, interruptedRollback, outcomeOfOuterFailure, cleanupFirst
 
   /// Removes the differences that a correction explains, and returns the corrections' names. Most of them
@@ -15,22 +15,19 @@ enum GraphCorrection: String, CaseIterable {
   {
     var found: Set<String> = []
     for (index, event) in zip(old.events.indices, new.events) where old.events[index] != event {
-      if old.events[index].workspace == GraphWork.ownDirectory,
-        graph.path(to: event.step).last?.runsJob == false,
-        event.workspace.isEmpty
-      {
-        old.events[index].workspace = ""
-        found.insert(noEmptyWorkspace.rawValue)
-        if old.events[index] == event { continue }
+      for one in allCases
+      where one.explains(old.events[index], event, after: new.events[..<index], graph) {
+        found.insert(one.rawValue)
+        if one == .noEmptyWorkspace {
+          old.events[index].workspace = ""
+        } else if one == .inheritedPlacement, event.hosts.first == old.events[index].hosts.first {
+          old.events[index].hosts = event.hosts
+        } else {
+          (old.events, new.events) = ([], [])
+          return found
+        }
       }
-      let past = new.events[..<index]
-      guard
-        let one = allCases.first(where: {
-          $0.explains(old.events[index], event, after: past, graph)
-        })
-      else { return found }
-      (old.events, new.events) = ([], [])
-      return found.union([one.rawValue])
+      if old.events[index] != event { return found }
     }
     return found.union(["sameToTheEnd"])
   }
@@ -62,19 +59,18 @@ enum GraphCorrection: String, CaseIterable {
     let changed = StepGraph.variables.filter { old.values[$0] != new.values[$0] }
     let isFilled = isSame && !changed.isEmpty && changed.allSatisfy { old.values[$0] == nil }
     switch self {
-    case .noEmptyWorkspace: return false
+    case .noEmptyWorkspace:
+      return isSame && old.workspace == GraphWork.ownDirectory && new.workspace.isEmpty
+        && levels(new).last?.step.runsJob == false
     case .inheritedPlacement:
-      return isSame && Set(new.hosts).isStrictSubset(of: old.hosts)
-        && Set(old.hosts.map { $0.dropLast() }).count == 2
+      let role = levels(new).compactMap { $0.flow.placement?.required }.last
+      return isSame && new.hosts != old.hosts
+        && new.hosts == old.hosts.filter { role == "role = \($0.dropLast())" }
         && levels(new).contains { $0.step.runsJob && !graph.leaves($0.step) }
-    case .cleanupFollowsWork:
-      return isSame && old.hosts != new.hosts
+    case .cleanupFollowsItem:
+      return old.hosts != new.hosts && new.hosts.count == 1
         && levels(new).contains { step, flow in
-          let undone = flow.undone(by: step)
-          return (undone + [step]).contains { $0.runsJob || !$0.forEach.isEmpty }
-            && undone.flatMap { events(of: $0.name) }.contains {
-              Set($0.hosts).isSuperset(of: new.hosts)
-            }
+          !step.forEach.isEmpty && flow.undone(by: step).contains { !$0.forEach.isEmpty }
         }
     case .outputFillsParameter: return isFilled && changed == ["q"]
     case .returnedOutput:
@@ -97,7 +93,7 @@ enum GraphCorrection: String, CaseIterable {
     case .joinAfterFailureStep:
       return !isSame
         && levels(new).contains { step, flow in
-          !step.isCleanup && step.needs.count > 1
+          !step.isCleanup && (earlier(step, flow) + [step]).contains { $0.needs.count > 1 }
             && earlier(step, flow).contains {
               $0.when == .failure && events(of: $0.name, inRun: new.run).isEmpty
             }

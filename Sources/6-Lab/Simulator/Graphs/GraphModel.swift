@@ -47,26 +47,27 @@ struct GraphModel {
     require(lease.maxAttempts == retries + 1, part, "has \(lease.maxAttempts) attempts")
     if lineage.contains(where: { run.cleansUpFirst.contains($0.path) }) { return }
     let isKept = run.plan.contains { listed in
-      !listed.runs && listed.reason != .inputsMayChange
-        && lineage.contains { $0.path == listed.path }
+      !listed.runs && lineage.contains { $0.path == listed.path }
     }
-    require(!isKept || part.isRetried, part, "runs, although the requeue did not list it")
+    let mayRestart =
+      part.isRetried
+      || run.plan.contains { listed in
+        listed.repeatsWork && lineage.contains { $0.path == listed.path }
+      }
+    require(!isKept || mayRestart, part, "runs, although the requeue did not list it")
     require(lineage.flatMap(\.before).allSatisfy(\.isOver), part, "runs out of order")
     checkPlace(of: part, work, after: previous)
     checkFiles(of: part, work)
-    let readers = lineage.flatMap { $0.before + [$0] }.flatMap(\.all).filter {
-      !$0.step.inputs.isEmpty
-    }
+    let reads = lineage.flatMap { $0.before + [$0] }.flatMap(\.step.reads)
     for (name, values) in part.values.sorted(by: { $0.key < $1.key }) where values.count > 1 {
-      let isSettled = readers.contains { $0.step.reads.last?.name == name }
-      require(isSettled, part, "runs with an ambiguous value of \(name)")
+      require(reads.contains { $0.name == name }, part, "runs with an ambiguous value of \(name)")
     }
     require(part.wrongValue == nil, part, "has a wrong value of \(part.wrongValue ?? "")")
     guard let flow = lineage.first(where: \.isCleanup)?.parent else { return }
     let failures = flow.parts.filter(\.isFailure)
     var outcomes: [Execution.State] =
       !failures.isEmpty ? [.failed] : flow.wasCancelled ? [] : [.completed]
-    if flow.parent?.isStopped == true { outcomes.append(.failed) }
+    if flow.parent?.isStopped == true || flow.isOnLostHost { outcomes.append(.failed) }
     if flow.lineage.contains(where: \.wasCancelled),
       failures.allSatisfy({ $0.execution.state == .cancelled })
     {
@@ -89,7 +90,13 @@ struct GraphModel {
       let on =
         cleanup.step.undoes.isEmpty || !cleanup.step.on.isEmpty
         ? cleanup.step.on : undone.first?.step.on
-      let isPlain = cleanup.undone.allSatisfy { $0.kind == .command && $0.step.on == on }
+      let followsItem =
+        cleanup.kind == .items && !same.isEmpty && cleanup.parent?.job.workspace == false
+      let isPlain = cleanup.undone.allSatisfy {
+        $0.step.on == on
+          && ($0.kind == .command
+            ? on != "" || !$0.leavesHost : followsItem && $0.parts.first?.kind == .command)
+      }
       require(
         !isPlain || !cleanup.undone.contains(where: \.hasStarted), part,
         "runs on the wrong host: its work was on \(hosts)")
@@ -198,7 +205,7 @@ struct GraphModel {
     if !fails, !flow.wasCancelled { expected.append(.completed) }
     if flow.mayBeCancelled, !flow.hasFailedCleanup { expected.append(.cancelled) }
     if flow.wasCancelled, hasOtherCause { expected.append(.failed) }
-    if flow.parent?.kind == .hosts, lostHosts.contains(flow.node.host) {
+    if flow.isOnLostHost {
       expected += [.expired, .failed]
     }
     require(expected.contains(state), flow, "is \(state) instead of \(expected)")
@@ -238,10 +245,7 @@ struct GraphModel {
         let isHandled = failed.contains {
           $0.execution.state != .cancelled || needs.isEmpty && $0.hasStarted
         }
-        let isUndone = started.contains {
-          $0.hasFailed && !$0.node.kept && ($0.isFailure || !step.undoes.isEmpty)
-        }
-        let isRollback = isUndone || !started.isEmpty && !failed.isEmpty && flow.policy != .ignore
+        let isRollback = !started.isEmpty && !failed.isEmpty
         mayRun = mayRun && (flow.isStopped || flow.parts.contains(where: \.hasFailed))
         mustRun = mustRun && (step.undoesNothing ? isHandled : isRollback)
       } else if flow.old != nil || flow.isRetried {
@@ -310,7 +314,7 @@ struct GraphModel {
     }
     let hasNewInputs =
       lineage.contains {
-        $0.values != $0.old?.values || $0.before.contains { $0.hasRun != $0.old?.hasRun }
+        $0.before.contains { $0.hasRun != $0.old?.hasRun || $0.outputs != $0.old?.outputs }
       }
       || part.work?.values != part.old?.work?.values || part.work?.piece != part.old?.work?.piece
     let hasReason =

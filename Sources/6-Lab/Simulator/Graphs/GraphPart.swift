@@ -25,6 +25,8 @@ final class GraphPart {
   let work: GraphWork?
   private let written: [Label]
   let wasCancelled: Bool
+  /// Whether the part is a host of a target, and its run may have given up waiting for that host.
+  let isOnLostHost: Bool
 
   /// Removes the part and its descendants from the beginning of `nodes`.
   init(
@@ -49,6 +51,7 @@ final class GraphPart {
     self.old = parent == nil ? old : parent?.old?.parts.first { $0.path == path }
     (work, written) = (model.work[execution.id], model.outputs[execution.id] ?? [])
     wasCancelled = model.cancelled.contains(execution.id)
+    isOnLostHost = parent?.kind == .hosts && model.lostHosts.contains(node.host)
     while let next = nodes.first, next.depth > node.depth {
       parts.append(GraphPart(&nodes, in: self, old: nil, model))
     }
@@ -98,7 +101,9 @@ final class GraphPart {
   var isStopped: Bool {
     mayBeCancelled || policy == .failParent && parts.contains(where: \.isFailure)
   }
-  var mayBeCancelled: Bool { wasCancelled || !isCleanup && parent?.isStopped == true }
+  var mayBeCancelled: Bool {
+    wasCancelled || isOnLostHost || !isCleanup && parent?.isStopped == true
+  }
 
   /// Whether the step counts as a need that has run. A cleanup step stands for the steps before it.
   /// - Parameter isGenerous: whether that includes the steps that it waits for without naming them.

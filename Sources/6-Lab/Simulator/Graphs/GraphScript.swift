@@ -30,6 +30,14 @@ struct GraphScript {
     var events: [Event] = []
     var history: [String] = []
     var violation: String?
+    /// Whether a step may have failed without an attempt.
+    var failsEarly = false
+    /// The first requeue that repeats work because its workspace or its host is gone.
+    var restart: Int?
+
+    func runs(before run: Int?) -> Trace {
+      Trace(events: events.filter { $0.run < run ?? .max }, history: history, violation: violation)
+    }
   }
 
   let seed: UInt64
@@ -49,21 +57,27 @@ struct GraphScript {
     _ mutations: StateMutations
   ) -> Trace {
     let cluster = GraphCluster(graph, version: version, mutations)
-    var (events, id) = ([Event](), cluster.enqueue())
+    var (events, id, trace) = ([Event](), cluster.enqueue(), Trace(failsEarly: losesHost))
     for run in 0..<(raises ? 1 : 3) {
       if run > 0 {
         let from = draw(4, "from \(run)") == 0 ? steps[draw(steps.count, "step \(run)")] : ""
         if from.isEmpty, events.last?.state == .completed { break }
-        id = cluster.requeue(id, from: graph.path(to: from).map(\.name).joined(separator: "/")).id
+        let (new, plan) = cluster.requeue(
+          id, from: graph.path(to: from).map(\.name).joined(separator: "/"))
+        let isGone = plan.parts.contains { $0.reason == .workspaceGone || $0.reason == .hostGone }
+        (id, trace.restart) = (new, trace.restart ?? (isGone ? run : nil))
       }
       finish(id, run, on: cluster, raises: raises, &events)
+      let reasons = cluster.nodes(of: id).compactMap(\.execution?.endReason)
+      if reasons.contains(where: { $0.hasPrefix("OUTPUT_") }) { trace.failsEarly = true }
     }
     var numbers = ["": "", GraphWork.ownDirectory: GraphWork.ownDirectory]
     for (index, event) in events.enumerated() {
       events[index].workspace = numbers[event.workspace] ?? "workspace \(numbers.count - 1)"
       numbers[event.workspace] = events[index].workspace
     }
-    return Trace(events: events, history: cluster.history, violation: cluster.violation)
+    (trace.events, trace.history, trace.violation) = (events, cluster.history, cluster.violation)
+    return trace
   }
 
   /// Causes one event at a time, and lets the cluster settle after each. Time passes only if nothing runs.
@@ -133,7 +147,10 @@ struct GraphScript {
     }
     guard let first = offers.min(by: { $0.piece < $1.piece }) else { return nil }
     let own = offers.filter { $0.pair.execution == first.pair.execution }
-    guard let work = cluster.grant([own[draw(own.count, "host \(events.count)")].pair]).first else {
+    // A choice within one role stays the same if a correction rules out the other role.
+    let alike = own.filter { $0.host.dropLast() == first.host.dropLast() }
+    guard let work = cluster.grant([alike[draw(alike.count, "host \(events.count)")].pair]).first
+    else {
       return nil
     }
     return Event(

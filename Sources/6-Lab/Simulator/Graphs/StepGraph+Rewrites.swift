@@ -15,7 +15,9 @@ extension StepGraph {
   }
 
   /// Turns command steps into jobs, which have either that command or one step with that command.
-  mutating func extractJobs(losesHost: Bool, _ random: inout SeededGenerator) -> [String] {
+  mutating func extractJobs(losesHost: Bool, failsEarly: Bool, _ random: inout SeededGenerator)
+    -> [String]
+  {
     var cases: [String] = []
     for flow in jobs() {
       for (index, var step) in flow.steps.enumerated() where !step.runsJob && jobs[step.name] == nil
@@ -38,9 +40,9 @@ extension StepGraph {
             [FlowStep(name: step.name, command: step.command)], .failParent
           )
           if job.workspace { step.shareWorkspace = true }
-          // The retries of a flow also cover a step that has given up waiting for its host.
+          // The retries of a flow also cover a step that has failed without an attempt.
           if step.retries != nil { job.retry?.retries = 0 }
-          if losesHost { swap(&job.steps[0].retries, &step.retries) }
+          if failsEarly { swap(&job.steps[0].retries, &step.retries) }
           cases.append(step.retries == nil ? "one-step flow" : "retried flow")
         } else {
           (job.steps, job.command, job.childPolicy, job.mayMove) = (
@@ -132,10 +134,11 @@ extension StepGraph {
         || after.contains { !$0.isCleanup && order[$0.name]?.contains(step.name) == true }
       if matters, !needs.isEmpty, !sure.contains(where: { needs.contains($0.name) }) { return nil }
       for read in step.reads where names.contains(read.step) {
-        guard sure.contains(where: { $0.name == read.step && !$0.allowFailure }),
-          inside.count(where: { outputs(of: $0).contains(read.name) }) == 1
-        else { return nil }
+        if !sure.contains(where: { $0.name == read.step && !$0.allowFailure }) { return nil }
       }
+    }
+    for read in (after.isEmpty ? [] : flow.steps.flatMap(\.reads)) where names.contains(read.step) {
+      if inside.count(where: { outputs(of: $0).contains(read.name) }) > 1 { return nil }
     }
     if earlierOutputs.contains("p"), inside.contains(where: { $0.condition.hasPrefix("params") }) {
       return nil
