@@ -30,10 +30,10 @@ class Roles(unittest.TestCase):
 
     def test_the_audit_log_shows_which_step_was_treated_as_done_and_why(self):
         self.ctl("job", "create", "alarm", "--step", "check -- false", "--step", "b:check -- true")
-        self.ctl("run", "alarm", status=1)
+        self.ctl("run", "alarm", "--wait", status=1)
         run = self.ctl("execution", "list", "--job", "alarm", "-o", "name").split()[-1]
         self.ctl("execution", "requeue", run, "--done", "check", "--note", "false alarm")
-        audit = self.ctl("audit", "list", "--filter", "method = RequeueExecutions", "-o", "json")
+        audit = self.ctl("audit", "list", "--method", "RequeueExecutions", "-o", "json")
         event = json.loads(audit.splitlines()[0])
         self.assertEqual(event["note"], "false alarm")
         self.assertIn({"field": "done_steps", "after": '["check"]'}, event["changes"])

@@ -49,7 +49,8 @@ class StepValues(NodeCase):
         local = ctl("module", "run", module, "each", "--step", "show", "--item", "7", *payload)
         self.assertIn("<7 y>", local.stdout)
         self.ctl("module", "apply", module)
-        self.assertIn("<7 y>", self.ctl("run", "each", *payload).stdout)
+        run = self.ended(self.execute("each", {"l": [7], "x": "y"}))["id"]
+        self.assertIn("<7 y>", self.ctl("logs", run).stdout)
 
     def test_a_script_stops_at_its_first_failed_line(self):
         script = "# comment\necho one\nno-such-program\necho two"
