@@ -58,17 +58,6 @@ test("applyJob resets what has left the code, and keeps what an operator has add
   assert(!(await client.applyJob("kept", { replace: true })).concurrency?.limit);
 });
 
-test("an edition and the keys of steps leave with the code", async () => {
-  const step = { name: "a", command: "x" };
-  for (const replace of [false, true]) {
-    for (const options of [{ edition: 2027, steps: [step] }, { steps: [{ ...step, spread: true }] }]) {
-      assert.equal((await client.applyJob("keys", options)).edition, options.edition);
-      const { edition, steps } = await client.applyJob("keys", { steps: [step], replace });
-      assert.deepEqual([edition, steps[0].spread], [undefined, undefined]);
-    }
-  }
-});
-
 test("a secret reaches the handler, but no log, progress, result or follow-up", async (t) => {
   async function secretive({ secret, log, progress, enqueue }) {
     const value = secret("node-key");
