@@ -145,8 +145,8 @@ struct FlowBench {
       let found = RequeueCandidate(bytes[...])
     else { throw Failure.gone("execution", id) }
     options.origins = [.init(jobVersion: found.jobVersion, before: found.before)]
-    return node.propose(
-      .requeue, RequeueCommand(sources: [found.source], options: options).encoded())
+    let body = RequeueCommand(sources: [found.source], options: options).encoded()
+    return node.apply([Command(CommandHeader(.requeue, principal: "ann"), body: body)])[0]
   }
 
   /// - Returns: the new run, and its plan without the parts that are simply kept or have yet to run.

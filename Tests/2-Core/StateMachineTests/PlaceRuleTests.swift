@@ -114,6 +114,14 @@ import Units
     #expect(places[0] == places[1] && Set(places[0].map(\.first)).count == 2)
   }
 
+  @Test mutating func aCleanupJobRunsWhereAJobWithTheSamePlacementRan() throws {
+    try bench.define("placed") { $0.placement = Placement(required: "role != lb") }
+    try bench.define("f", ["lock=placed", "unlock=placed when=always undoes=lock"])
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.hosts == "a a")
+  }
+
   @Test(arguments: ["kept", "forgotten", "deselected"])
   mutating func aRequeueReturnsToItsHostOrRepeatsTheWorkElsewhere(host: String) throws {
     try bench.define("sub", ["stop"])

@@ -106,7 +106,7 @@ extension StateMachine {
     return RunSite(host: hostOfWork(cleanedUpBy: index, in: id) ?? host ?? "")
   }
 
-  /// Returns the host of the first work that a cleanup step undoes and that has the same `on`. For an
+  /// Returns the host of the first work that a cleanup step undoes and that is placed alike. For an
   /// item of that step, it is the host of the same item.
   private func hostOfWork(cleanedUpBy index: Int, in id: RecordID, item: (Int, Bytes)? = nil)
     -> String?
@@ -121,28 +121,33 @@ extension StateMachine {
     guard flow.source.kind == .steps, members[index].rule.isCleanup || isCleanupPart(above),
       let definition = definition(ofFlow: id)
     else { return nil }
-    func leaves(_ member: FlowMember) -> Bool {
-      leavesHost(definition[step: member.name], running: version(ofPart: member.job, in: id))
+    /// The selector with which a step's job leaves the run's host, or nil if the step runs anywhere.
+    func place(of member: FlowMember) -> Bytes? {
+      let (step, version) = (definition[step: member.name], version(ofPart: member.job, in: id))
+      guard leavesHost(step, running: version) else { return [] }
+      let own = version.flatMap { step.spread == nil ? jobs[version: $0].placement.required : nil }
+      return own.flatMap { $0.isEmpty ? nil : Bytes($0.utf8) }
     }
     let cleanup = definition[step: members[index].name]
-    guard !leaves(members[index]) else { return nil }
+    guard let own = place(of: members[index]) else { return nil }
     let on = definition.steps.selector(of: cleanup)
     // The steps of a sub-flow that is a cleanup step run where that cleanup step would.
     let outer =
-      on.isEmpty ? above.memberIndex.flatMap { hostOfWork(cleanedUpBy: $0, in: above.parent) } : nil
+      on.isEmpty && own.isEmpty
+      ? above.memberIndex.flatMap { hostOfWork(cleanedUpBy: $0, in: above.parent) } : nil
     guard cleanup.isCleanup, !cleanup.undoesNothing else { return outer }
     let work = members.ancestors(of: index).map { members[$0] }.filter {
       !$0.rule.isCleanup && (cleanup.undoes.isEmpty || cleanup.undoes.contains($0.name))
         && definition[step: $0.name].on.utf8.elementsEqual(on.utf8)
     }
     if let (position, input) = item {
-      for step in work where step.hasList {
+      for step in work where step.hasList && place(of: step) ?? [] == own {
         let same = step.inner.dropFirst(position).first.flatMap { $0.input == input ? $0 : nil }
         let host = (same ?? step.inner.first { $0.input == input })?.ranOn ?? ""
         if !host.isEmpty { return host }
       }
     }
-    return work.first { !$0.ranOn.isEmpty && !leaves($0) }?.ranOn ?? outer
+    return work.first { !$0.ranOn.isEmpty && place(of: $0) == own }?.ranOn ?? outer
   }
 
   /// Records the host on which a part starts. The first part to start chooses the run's host, so a later
