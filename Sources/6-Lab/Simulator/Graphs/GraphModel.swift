@@ -302,9 +302,11 @@ struct GraphModel {
       return
     }
     let onlyCleanupFailed =
-      old.kind == .steps && run.from.isEmpty
+      old.kind == .steps && old.hasFailedCleanup && run.from.isEmpty
       && old.parts.allSatisfy {
-        $0.isCleanup ? $0.step.when == .always || !$0.hasRun : !$0.isFailure
+        $0.isCleanup
+          ? $0.step.when == .always || !$0.hasRun
+          : !$0.isFailure && ($0.hasRun || $0.execution.endReason != "")
       }
     let lacksFiles = olds.contains {
       $0.job.workspace && sequence(first: $0, next: \.old).contains(where: \.isCompleted)
@@ -318,8 +320,8 @@ struct GraphModel {
       }
       || part.work?.values != part.old?.work?.values || part.work?.piece != part.old?.work?.piece
     let hasReason =
-      olds.contains { !cleanups(of: $0).isEmpty } || follows || hasNewInputs || lacksFiles
+      olds.contains { !cleanups(of: $0).isEmpty } || follows || lacksFiles
       || !forgottenHosts.isEmpty
-    require(hasReason && !onlyCleanupFailed, part, "is repeated without a reason")
+    require(hasNewInputs || hasReason && !onlyCleanupFailed, part, "is repeated without a reason")
   }
 }

@@ -15,6 +15,8 @@ struct StepGraph {
   private let edition: Edition
   private let mayMove: Bool?
   private var count = 9
+  /// A parameter has at most one writer, because an ambiguous parameter fails more steps than a variable.
+  private var outputNames = ["x", "x", "x", "y", "y", "p", "q", "z"]
 
   /// What the enclosing steps rule out for a job.
   private struct Context {
@@ -114,13 +116,14 @@ struct StepGraph {
         != job.with({ $0.steps.reverse() }).earlier
       for index in job.steps.indices { job.steps[index] = fill(index, of: job, context, &random) }
     } else {
-      job.command = Self.command(&random)
+      job.command = command(&random)
     }
     jobs[name] = job
   }
 
-  private static func command(_ random: inout SeededGenerator) -> String {
-    let name = random.happens(650) ? random.pick(["x", "x", "x", "y", "y", "p", "q", "z"]) : nil
+  private mutating func command(_ random: inout SeededGenerator) -> String {
+    let name = random.happens(650) ? random.pick(outputNames) : nil
+    outputNames.removeAll { $0 == name && $0 < "x" }
     return (random.happens(600) ? "create " : "derive ") + (name ?? "nothing")
   }
 
@@ -185,7 +188,7 @@ struct StepGraph {
       addJob(step.name, inner, &random)
       step.job = step.name
     } else {
-      step.command = Self.command(&random)
+      step.command = command(&random)
     }
     let own = jobs[step.job]
     if own?.target == nil, random.happens(100) { step.retries = 1 }
