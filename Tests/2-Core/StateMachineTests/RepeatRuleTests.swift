@@ -179,6 +179,20 @@ import Units
     #expect(bench.node.machine.flowViolations == [])
   }
 
+  @Test(arguments: ["create", "create=sub share-workspace"])
+  mutating func aCleanupStepThatRunsFirstFindsTheFilesOfTheFailedWork(step: String) throws {
+    try bench.define("sub", ["create"]) { $0.workspace = true }
+    try bench.define("f", [step, "destroy when=failure undoes=create"]) { $0.workspace = true }
+    bench.failing = ["create", "destroy"]
+    let id = try bench.start()
+    try bench.run()
+    let workspace = try #require(bench.lease("create").launch?.sharedWorkspace?.id)
+    bench.failing = []
+    _ = try bench.requeue(id)
+    #expect(try bench.run() == "destroy create")
+    #expect(try bench.lease("destroy").launch?.sharedWorkspace?.id == workspace)
+  }
+
   private mutating func approve() {
     for node in bench.node.machine.flows.all.keys.flatMap(bench.node.flowNodes)
     where node.execution?.approval?.decision == .waiting {

@@ -35,7 +35,7 @@ extension StepGraph {
         }
         // A flow keeps its host for further attempts, and a command that has left its run's host does not.
         let repeats = losesHost || step.retries != nil || flow.retry?.retries == 1
-        if stays || !repeats, random.happens(400) {
+        if stays || !repeats, !step.allowFailure, random.happens(400) {
           (job.steps, job.childPolicy) = (
             [FlowStep(name: step.name, command: step.command)], .failParent
           )

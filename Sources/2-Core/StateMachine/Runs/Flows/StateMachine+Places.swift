@@ -77,7 +77,12 @@ extension StateMachine {
     var (members, kept) = (flow.members, [(execution: RecordID, site: RunSite)]())
     while let member = members.popLast() {
       guard !member.rule.isCleanup else { continue }
-      members += member.inner
+      // While a cleanup step runs first, the run also keeps the failed parts of sub-flows and items.
+      members += member.inner.map { part in
+        var part = part
+        part.isKept = part.isKept || member.isKept && !member.isDone
+        return part
+      }
       if let site = member.site?.value, member.isDone || member.isKept {
         kept.append((member.execution, site))
       }
