@@ -193,6 +193,28 @@ import Units
     #expect(try bench.lease("destroy").launch?.sharedWorkspace?.id == workspace)
   }
 
+  @Test(arguments: [(true, "lock pay ship unlock"), (false, "lock ship unlock")])
+  mutating func aStepCanDecideWhetherItRepeatsOnChange(repeats: Bool, steps: String) throws {
+    try bench.define("f", ["lock", "pay:lock", "ship:pay", "unlock when=always undoes=lock"]) {
+      ($0.repeatOnChange, $0.steps[1].repeatOnChange) = (!repeats, repeats)
+    }
+    (bench.outputs, bench.failing) = (["lock": "token=1"], ["ship"])
+    let id = try bench.start()
+    try bench.run()
+    (bench.outputs, bench.failing) = (["lock": "token=2"], [])
+    _ = try bench.requeue(id)
+    #expect(try bench.run() == steps)
+  }
+
+  @Test(arguments: [("flow", 1), ("commands", 3)])
+  mutating func retryScopeSelectsWhatIsRetried(scope: String, attempts: Int) throws {
+    try bench.define("sub", ["one"])
+    try bench.define("f", ["x=sub retries=2 retry-scope=\(scope)"])
+    _ = try bench.start()
+    try bench.run()
+    #expect(try bench.lease("one").maxAttempts == attempts)
+  }
+
   private mutating func approve() {
     for node in bench.node.machine.flows.all.keys.flatMap(bench.node.flowNodes)
     where node.execution?.approval?.decision == .waiting {

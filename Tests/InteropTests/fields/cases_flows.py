@@ -36,7 +36,25 @@ CHILD_POLICY = {
     "child_policy=CONTINUE": Tested(FLOWS + "requeueKeepsWhatCompletedWithItsResults"),
     "child_policy=IGNORE": Tested(FLOWS + "ignoredFailureReachesTheNextStep"),
 }
+PLACE = "StateMachineTests/PlaceRuleTests.swift:"
+VALUE = "StateMachineTests/ValueRuleTests.swift:"
+REPEAT = "StateMachineTests/RepeatRuleTests.swift:"
+CLEANUP_SCOPE = Tested(REPEAT + "whatFollowsACleanupStepDependsOnWhatPrecededIt")
+FLOW_KEYS = {
+    "may_move": Tested(PLACE + "aRunMovesOnlyIfItAndItsSubFlowMay"),
+    "inherit_values": Tested(VALUE + "aStepGetsTheRunsValuesThenOutputsThenItsOwn"),
+    "strict_outputs": Tested(VALUE + "unorderedWritersMustAgree"),
+    "repeat_on_change": Tested(REPEAT + "aKeptStepIsRepeatedIfItsInputsDiffer"),
+    "cleanup_scope=RUN": CLEANUP_SCOPE,
+    "cleanup_scope=NEEDS": CLEANUP_SCOPE,
+}
 STEP_TESTS = {
+    "spread": PLACE + "aPartLeavesTheRunsHostOnlyIfItSaysSo",
+    "share_workspace": PLACE + "eachRunOfAFlowHasItsOwnWorkspace",
+    "inputs": VALUE + "aStepGetsTheRunsValuesThenOutputsThenItsOwn",
+    "repeat_on_change": REPEAT + "aStepCanDecideWhetherItRepeatsOnChange",
+    "retry_scope=FLOW retry_scope=COMMANDS": REPEAT + "retryScopeSelectsWhatIsRetried",
+    "undoes_all": REPEAT + "aStepThatIsTreatedAsDoneRunsOnlyIfItWasUndone",
     "name job needs payload": FLOWS + "scheduledStepsOfAManifestGetPayloadAndCause",
     "command on timeout retries": PARTS + "a_step_has_its_own_command_limits_and_workers",
     "when=SUCCESS when=FAILURE when=ALWAYS allow_failure": PARTS

@@ -21,7 +21,7 @@ from .cases import (
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, EDITION, ETL, STEPS, TARGET
+from .cases_flows import CHILD_POLICY, EDITION, ETL, FLOW_KEYS, STEPS, TARGET
 from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
@@ -175,6 +175,7 @@ JOB = {
     **LAUNCH,
     **CHILD_POLICY,
     **STEPS,
+    **FLOW_KEYS,
     "workspace": Tested(ETL),
     "edition": EDITION,
     "stop_on_error": EDITION,
