@@ -2,7 +2,7 @@ import Testing
 
 @testable import Simulator
 
-/// A few seeds of random graphs. `tools/simulate graphs` runs more.
+/// A few seeds of random graphs. `tools/simulate graphs` runs more, and `--verbose` shows their cases.
 @Suite struct GraphTests {
   /// Every check would also accept seeds in which nothing interesting happens.
   private func expectSuccess(of check: GraphCheck, seeds: [UInt64], reaching cases: Set<String>) {
@@ -17,10 +17,56 @@ import Testing
 
   @Test func runsFollowTheSixRulesUnderEveryKindOfInterference() {
     expectSuccess(
-      of: .model, seeds: Array(0..<8), reaching: ["cancel", "lose", "forget", "requeue", "kept"])
+      of: .model, seeds: [1, 11, 14, 57],
+      reaching: [
+        "cancel", "lose", "forget", "requeue", "kept", "undone", "items", "hosts", "cleansUpFirst",
+        "hostGone", "workspaceGone", "CHILD_FAILED", "CLEANUP_FAILED", "HOST_AWAY",
+        "BRANCH_SKIPPED",
+        "OUTPUT_AMBIGUOUS", "OUTPUT_MISSING",
+      ])
   }
 
-  @Test(arguments: GraphCheck.allCases) func equalSeedsGiveEqualHistories(check: GraphCheck) {
-    #expect(check.run(seed: 1).history == check.run(seed: 1).history)
+  @Test func rewritingAFlowChangesNothing() {
+    expectSuccess(
+      of: .rewrites, seeds: [1, 7, 8, 11],
+      reaching: [
+        "swap", "job for items", "cleanup job", "one-step flow", "sub-flow",
+        "cleanup inside",
+        "cleanup outside", "returned output", "cancel", "lose", "requeue", "undone",
+      ])
+  }
+
+  @Test func aFlowWithoutAnEditionChangesOnlyByItsCorrections() {
+    let corrections: [GraphCorrection] = [
+      .noEmptyWorkspace, .inheritedPlacement, .outputFillsParameter, .returnedOutput,
+      .skippedBranch,
+      .joinAfterFailureStep, .interruptedRollback, .cleanupFirst,
+    ]
+    expectSuccess(
+      of: .release, seeds: [0, 2, 16, 22, 27, 30, 61],
+      reaching: Set(corrections.map(\.rawValue) + ["sameToTheEnd"]))
+  }
+
+  @Test func equalSeedsGiveEqualHistories() {
+    #expect(GraphCheck.model.run(seed: 2).history == GraphCheck.model.run(seed: 2).history)
+  }
+
+  @Test(
+    arguments: [
+      ("spreads-job-steps", [0], "after extracting jobs"),
+      ("cleans-up-anywhere", [3], "wrong host"),
+      ("shares-workspaces", [64], "wrong workspace"),
+      ("orders-outputs-by-file", [18], "after swapping steps"),
+      ("runs-after-skipped-branches", [10], "should be skipped"),
+      ("skips-interrupted-rollbacks", [5], "has never run"),
+      ("cancels-cleanup", [0], "cancelled without a request"),
+      ("keeps-stale-steps", [7, 15, 23, 31, 39, 47, 55, 63, 71, 79], "stale value"),
+      ("repeats-completed-work", [40], "repeated without a reason"),
+      ("interleaves-runs", [0], "exceeds the limit"),
+    ] as [(String, [UInt64], String)])
+  func mutationViolatesItsRule(name: String, seeds: [UInt64], words: String) throws {
+    let bug = try #require(Bug(named: name))
+    #expect(
+      seeds.contains { bug.findSeed(from: $0, through: $0)?.violation.contains(words) == true })
   }
 }

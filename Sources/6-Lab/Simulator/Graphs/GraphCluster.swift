@@ -2,8 +2,8 @@ import Messages
 import StateMachine
 import Units
 
-/// The real state machine with the jobs of a graph and five hosts. It runs without Raft, which keeps a seed
-/// cheap.
+/// The real state machine with the jobs of a graph and five hosts. It runs without Raft, which keeps a
+/// seed cheap.
 final class GraphCluster {
   static let hosts = ["web1", "web2", "web3", "lb1", "lb2"]
 

@@ -1,7 +1,7 @@
 import Messages
 
-/// The six rules for flows of edition 2027, and the promises about a run's limits. The model sees only what
-/// clients and workers see, and does not import the state machine.
+/// The six rules for flows of edition 2027, and the promises about a run's limits. The model sees only
+/// what clients and workers see, and does not import the state machine.
 struct GraphModel {
   struct Run {
     var id: String

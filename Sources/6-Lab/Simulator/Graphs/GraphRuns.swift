@@ -11,7 +11,8 @@ struct GraphRuns {
 
   init(seed: UInt64, _ mutations: StateMutations) {
     var random = RandomStreams(seed: seed).runs
-    let graph = StepGraph(.of2027, hasLimits: true, &random)
+    var graph = StepGraph(.of2027, hasLimits: true, &random)
+    if seed % 8 == 7 { graph.addTemporaryResource() }
     cluster = GraphCluster(graph, version: StateMachine.newestVersion, mutations)
     (self.random, model) = (random, GraphModel(graph: graph))
   }
@@ -44,7 +45,8 @@ struct GraphRuns {
       cluster.history.flatMap { $0.split(separator: " ").map(String.init) }
       + parts.flatMap { ["\($0.kind)", $0.execution.endReason] }
     let states = parts.map {
-      "\($0.path) \($0.execution.id) \($0.node.skipped ? "skipped" : "\($0.execution.state)") \($0.node.kept ? "kept " : "")\($0.execution.endReason)"
+      "\($0.path) \($0.execution.id) \($0.node.skipped ? "skipped" : "\($0.execution.state)") "
+        + "\($0.node.kept ? "kept " : "")\($0.execution.endReason)"
     }
     return .init(history: cluster.history + states, violation: cluster.violation, cases: Set(cases))
   }

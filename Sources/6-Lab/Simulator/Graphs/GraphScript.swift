@@ -22,7 +22,8 @@ struct GraphScript {
 
     var step: String { String(piece.prefix { $0 != " " }) }
     var text: String {
-      "\(kind) \(piece) in run \(run): \(hosts) \(workspace) \(values.map { "\($0)=\($1)" }.sorted()) \(state)"
+      "\(kind) \(piece) in run \(run): \(hosts) \(workspace) "
+        + "\(values.map { "\($0)=\($1)" }.sorted()) \(state)"
     }
   }
 
@@ -80,7 +81,7 @@ struct GraphScript {
     return trace
   }
 
-  /// Causes one event at a time, and lets the cluster settle after each. Time passes only if nothing runs.
+  /// Causes one event at a time, and lets the cluster settle after each. Time passes only while idle.
   private func finish(
     _ id: String, _ run: Int, on cluster: GraphCluster, raises: Bool, _ events: inout [Event]
   ) {

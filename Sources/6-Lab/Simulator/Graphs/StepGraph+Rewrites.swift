@@ -2,7 +2,7 @@ import Messages
 import Units
 
 /// Ways to write a graph of edition 2027 differently without changing its meaning.
-/// docs/internals/random-graphs.md explains their preconditions. Each returns the cases that it has covered.
+/// docs/internals/random-graphs.md explains their preconditions. Each returns the cases that it covers.
 extension StepGraph {
   /// Shuffles the steps of every flow.
   mutating func swapSteps(_ random: inout SeededGenerator) -> [String] {
@@ -33,7 +33,7 @@ extension StepGraph {
           )
           if !step.forEach.isEmpty || random.happens(500) { $0.payloadSchema = [] }
         }
-        // A flow keeps its host for further attempts, and a command that has left its run's host does not.
+        // A flow keeps its host for further attempts, and a command that leaves does not.
         let repeats = losesHost || step.retries != nil || flow.retry?.retries == 1
         if stays || !repeats, !step.allowFailure, random.happens(400) {
           (job.steps, job.childPolicy) = (

@@ -1,8 +1,8 @@
 import Messages
 import Units
 
-/// A random flow and the jobs that its steps run. All steps have different names of the same length, and a
-/// step's job has the name of that step. A command is `create` or `derive`, followed by its outputs' names.
+/// A random flow and the jobs that its steps run. All steps have different names of the same length, and
+/// a step's job has the name of that step. A command is `create` or `derive`, and the name of its output.
 struct StepGraph {
   static let top = "top"
   static let pool = Pool(name: "units", units: 2)
@@ -40,6 +40,17 @@ struct StepGraph {
   mutating func newName() -> String {
     count += 1
     return "s\(count)"
+  }
+
+  /// Adds a step that is always undone, and one that keeps its output. A requeue then has to compare the
+  /// inputs of a kept step, which few random graphs require.
+  mutating func addTemporaryResource() {
+    let create = FlowStep(name: newName(), command: "create y")
+    var (use, remove) = (create, create)
+    (use.name, use.command, use.needs) = (newName(), "derive nothing", [create.name])
+    (remove.name, remove.command) = (newName(), "derive nothing")
+    (remove.when, remove.undoes) = (.always, [create.name])
+    jobs[Self.top]?.steps += [create, use, remove]
   }
 
   /// Returns a job and the jobs of its steps, each after the jobs that it runs.

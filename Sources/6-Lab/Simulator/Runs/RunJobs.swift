@@ -31,7 +31,7 @@ struct RunJobs {
   init(random: SeededGenerator) { self.random = random }
 
   /// Draws a new revision of a job that has no module.
-  /// - Parameter hasEditions: whether the cluster knows edition 2027, which every other revision then has.
+  /// - Parameter hasEditions: whether the cluster knows edition 2027. Every second revision then has it.
   mutating func job(_ name: String, hasEditions: Bool) -> Job {
     revision += 1
     var job = Job(name: name, queue: Self.queue)
