@@ -5,8 +5,8 @@ import Units
 public struct CommandNames: Hashable, Sendable {
   /// The names in statements such as `echo "tag=$1" >> "$CARILLON_OUTPUT"`.
   public private(set) var written: Set<String> = []
-  /// The names in `$name` and `${name}`, unless the command sets the variable, tests it with `-n` or
-  /// `-z`, or gives it a default as in `${name:-none}`.
+  /// The names in `$name` and `${name}`, unless the command sets the variable, tests it with `[` or
+  /// `case`, or gives it a default as in `${name:-none}`.
   public private(set) var required: Set<String> = []
 
   public init(_ command: String) {
@@ -18,12 +18,10 @@ public struct CommandNames: Hashable, Sendable {
       guard let first = words.popFirst(), first.first != UInt8(ascii: "#") else { continue }
       func begins(with names: String...) -> Bool { names.contains { $0.utf8.elementsEqual(first) } }
       var used: Set<String> = []
-      for (before, word) in zip([[], first] + words, [first] + words) {
-        let isTested = before.elementsEqual("-n".utf8) || before.elementsEqual("-z".utf8)
-        for (name, hasDefault) in Self.variables(in: word) {
-          used.insert(name)
-          if isTested || hasDefault { optional.insert(name) }
-        }
+      let isTest = begins(with: "[", "[[", "test", "case")
+      for (name, hasDefault) in ([first] + words).flatMap(Self.variables) {
+        used.insert(name)
+        if isTest || hasDefault { optional.insert(name) }
       }
       required.formUnion(used)
       writesOutputs = writesOutputs || used.contains(output)
@@ -43,7 +41,9 @@ public struct CommandNames: Hashable, Sendable {
     if !writesOutputs { written = [] }
   }
 
-  private static let keywords = ["{", "!", "if", "then", "else", "while", "do", "export", "local"]
+  private static let keywords = [
+    "{", "!", "if", "elif", "then", "else", "while", "do", "export", "local",
+  ]
 
   private static func identifier(at text: ArraySlice<UInt8>) -> ArraySlice<UInt8> {
     text.prefix { ($0 | 0x20) &- 0x61 < 26 || $0 &- 0x30 < 10 || $0 == UInt8(ascii: "_") }

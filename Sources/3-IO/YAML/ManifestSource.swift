@@ -55,7 +55,7 @@ public struct ManifestSource: Sendable {
   }
 
   /// Returns the position of a field that an error names, such as `manifest/capabilities/routes/0`.
-  /// Returns nil if the manifest is used as it was written, or if the field is not a path into the manifest.
+  /// Returns nil if the manifest is used as it was written, or if the field is not a path into it.
   public func position(ofField field: String) -> YAMLPosition? {
     let steps = field.split(whereSeparator: "/.[]".contains).map { String($0) }
     return isConverted && steps.first == "manifest"

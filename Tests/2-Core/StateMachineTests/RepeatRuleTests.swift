@@ -215,6 +215,56 @@ import Units
     #expect(try bench.lease("one").maxAttempts == attempts)
   }
 
+  @Test(
+    arguments: ["/results/fetch", "/outputs/fetch/list"], [("[1,2,3]", "2"), ("[3,4,2]", "4 2")])
+  mutating func completedItemsAreKeptWhenTheirListIsWrittenAgain(
+    pointer: String, list: (String, String)
+  ) throws {
+    try bench.define(
+      "f",
+      [
+        "fetch", "send for-each=\(pointer) parallel=1 repeat-on-change=false",
+        "tidy when=always undoes=fetch",
+      ])
+    (bench.results["fetch"], bench.outputs["fetch"], bench.failing) = (
+      "[1,2,3]", "list=[1,2,3]", ["send=2"]
+    )
+    let id = try bench.start()
+    try bench.run()
+    (bench.results["fetch"], bench.outputs["fetch"], bench.failing) = (list.0, "list=\(list.0)", [])
+    let requeue = try bench.requeue(id)
+    try bench.run()
+    let items = bench.attempts.map(\.lease.item).filter { !$0.isEmpty }.map {
+      String(decoding: $0, as: UTF8.self)
+    }
+    #expect([items.joined(separator: " "), bench.end(requeue.id)] == [list.1, "completed"])
+  }
+
+  @Test(arguments: [([], "login find mail logout"), (["x/mail"], "login find logout")])
+  mutating func changedInputsRepeatTheStepsOfASubFlowOneByOne(done: [String], steps: String) throws
+  {
+    try bench.define("sub", ["find", "charge:find repeat-on-change=false", "mail:charge"])
+    try bench.define("f", ["login", "x=sub:login", "logout when=always undoes=login"])
+    (bench.outputs, bench.failing) = (["login": "session=1"], ["mail"])
+    let id = try bench.start()
+    try bench.run()
+    (bench.outputs, bench.failing) = (["login": "session=2"], [])
+    let requeue = try bench.requeue(id, done: done)
+    #expect(
+      requeue.plan.contains("x/find:inputsMayChange") && !requeue.plan.contains("x/charge:inputs"))
+    #expect(try [bench.run(), bench.end(requeue.id)] == [steps, "completed"])
+  }
+
+  @Test mutating func thePlanWarnsAboutFilesThatARepeatedStepMayChange() throws {
+    try bench.define(
+      "f", ["fetch", "convert:fetch", "load:convert", "tidy when=always undoes=fetch"]
+    ) { $0.workspace = true }
+    bench.failing = ["load"]
+    let id = try bench.start()
+    try bench.run()
+    #expect(try bench.requeue(id).plan == "fetch:undone convert:keptWithOldInputs")
+  }
+
   private mutating func approve() {
     for node in bench.node.machine.flows.all.keys.flatMap(bench.node.flowNodes)
     where node.execution?.approval?.decision == .waiting {
@@ -274,7 +324,7 @@ import Units
     ("use:check -- cp $file /srv", "OUTPUT_MISSING"),
     ("use:check input.x=outputs.check.file", "OUTPUT_MISSING"),
     (#"use:check condition="results.check.ok = true""#, "OUTPUT_MISSING"),
-    ("use for-each=/results/check", "NOT_A_LIST"),
+    ("use for-each=/results/check", "OUTPUT_MISSING"),
   ])
   mutating func aStepThatNeedsTheValueOfAStepThatIsTreatedAsDoneFails(step: String, reason: String)
     throws

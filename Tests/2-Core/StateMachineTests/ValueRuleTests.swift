@@ -99,6 +99,71 @@ import Units
     if end != "completed" { #expect(bench.node.flowTop(id).error.contains("'users' and 'orders'")) }
   }
 
+  @Test(arguments: [
+    #"use {"t":"own"}"#, #"use=bare {"t":"own"}"#, #"x=sub {"t":"own"}"#, "use for-each=/payload/l",
+    "use=bare for-each=/payload/l",
+  ])
+  mutating func aPayloadArrivesAsVariables(step: String) throws {
+    try bench.define("bare")
+    try bench.define("sub", ["use"])
+    try bench.define("f", [step])
+    _ = try bench.start(#"{"l":[{"t":"own"}]}"#)
+    try bench.run()
+    #expect(bench.values("use") == "t=own")
+  }
+
+  @Test mutating func theConditionsAndListsOfASubFlowSeeItsInputs() throws {
+    try bench.define("sub", [#"prod condition="payload.env = prod""#, "each for-each=/payload/l"])
+    try bench.define("f", ["a", "x=sub:a input.env=outputs.a.e input.l=outputs.a.m"])
+    bench.outputs = ["a": "e=test m=[3]"]
+    _ = try bench.start(#"{"env":"prod","l":[1,2]}"#)
+    #expect(try bench.run() == "a each")
+  }
+
+  @Test(arguments: [
+    ("undoes=mk", "", "first mk"), ("undoes=mk", "dir=inner", "first mk rm"),
+    ("undoes=none", "", "first mk rm"),
+  ])
+  mutating func aCleanupStepNeverRemovesWhatItsOwnStepHasNotNamed(
+    undoes: String, output: String, steps: String
+  ) throws {
+    try bench.define(
+      "sub",
+      [#"mk -- echo dir=x >> "$CARILLON_OUTPUT""#, "rm when=always \(undoes) -- rm -r /data/$dir"])
+    try bench.define("f", ["first", "x=sub:first"])
+    (bench.outputs, bench.failing) = (["first": "dir=outer", "mk": output], ["mk"])
+    _ = try bench.start()
+    #expect(try bench.run() == steps)
+  }
+
+  @Test(arguments: [
+    ("true", "completed"), ("echo $n", "failed OUTPUT_AMBIGUOUS"),
+    ("echo $TAG", "failed OUTPUT_RENAMED"),
+  ])
+  mutating func theOutputsOfParallelRunsOfOneJobFailOnlyAStepThatUsesThem(
+    command: String, end: String
+  ) throws {
+    try bench.define("count")
+    try bench.define("f", ["a=count", "b=count", "use:a,b -- \(command)"])
+    bench.outputs = ["a": "n=1 TAG=v", "b": "n=2"]
+    let id = try bench.start()
+    try bench.run()
+    #expect(bench.end(id) == end)
+  }
+
+  @Test mutating func theOutputOfSeveralItemsCannotBeComparedWithOneValue() throws {
+    let (each, use) = (
+      #"each for-each=/payload/l {"l":[1,2]}"#, #"use:each condition="outputs.each.errors = 0""#
+    )
+    #expect(try bench.define("f", [each, use]).failure?.code == .invalidArgument)
+    try bench.define("sub", [each])
+    try bench.define("f", ["each=sub", use])
+    bench.outputs = ["each": "errors=0"]
+    let id = try bench.start()
+    try bench.run()
+    #expect(bench.end(id) == "failed OUTPUT_MISSING")
+  }
+
   @Test mutating func subFlowsAndItemsReturnTheirOutputs() throws {
     try bench.define("sub", ["one", "two:one"])
     try bench.define("load", params: ["table", "n:integer"])

@@ -22,8 +22,8 @@ extension FlowRefusal {
       """
     case .valueOfFanOut:
       """
-      step '\(first)' runs once for each item, so it has no single result: use its outputs, or \
-      add a step that collects the results of its items
+      step '\(first)' runs once for each item, so it has no single value: search its outputs, as \
+      in outputs.STEP.NAME:TEXT, or add a step that collects the values of its items
       """
     case .tooManyResults:
       "a condition can test the results of at most \(limit) steps: add a step that combines them"

@@ -151,7 +151,8 @@ extension ManifestPart {
       "parallel", .number(0...Int64(FlowCheck.maxWidth)), "no limit",
       "The maximum number of the items of `forEach` that run at the same time.", since: .v10),
     ManifestKey(
-      "on", .text(maximum: LabelSelector.maxBytes), "the flow's placement",
+      "on", .text(maximum: LabelSelector.maxBytes),
+      "the run's host, or the `on` of the steps that it undoes",
       """
       A host name or a label selector for the workers that run this step. In a flow that runs host \
       by host, the step runs there on behalf of the current host.

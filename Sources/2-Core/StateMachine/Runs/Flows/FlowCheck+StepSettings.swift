@@ -79,6 +79,10 @@ private struct Reader {
       !parsed.isEmpty, !parsed.comparesWithVariable, parsed.sources.allSatisfy(Self.isComplete)
     else { throw .flow(FlowRefusal(.badCondition, field, names: [step.condition])) }
     for source in parsed.sources { try check(source, field) }
+    for other in job.steps where !other.forEach.isEmpty && parsed.comparedSteps.contains(other.name)
+    {
+      throw .flow(FlowRefusal(.valueOfFanOut, field, names: [other.name]))
+    }
     guard Set(parsed.sources.compactMap(\.resultStep)).count <= StepCondition.maxResults else {
       throw .flow(FlowRefusal(.tooManyResults, field, limit: StepCondition.maxResults))
     }

@@ -96,6 +96,8 @@ enum FlowReason {
   /// The step needs an output or a result that an earlier step did not supply.
   static let outputMissing = "OUTPUT_MISSING"
   static let outputDenied = "OUTPUT_DENIED"
+  /// The step's command uses a name with capital letters, which it receives only with a prefix.
+  static let outputRenamed = "OUTPUT_RENAMED"
   /// The step would receive different values of one output from steps that are not ordered.
   static let outputAmbiguous = "OUTPUT_AMBIGUOUS"
   /// The step's command needs the run's workspace, but the step leaves the run's host.

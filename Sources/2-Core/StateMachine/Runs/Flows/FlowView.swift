@@ -32,6 +32,8 @@ extension Rendering {
     let names = part.error.split(separator: " ").map { "'\($0)'" }
     let (value, writers) = (names.first ?? "", names.dropFirst().joined(separator: " and "))
     return switch part.endReason {
+    case FlowReason.outputMissing where value == "'forEach'":
+      "its list comes from step \(writers), which is treated as done; run that step again"
     case FlowReason.outputMissing where !writers.isEmpty:
       "it needs the value \(value), which step \(writers) has not written; run that step, or if the "
         + "value is optional, give the variable a default as in ${name:-}"
@@ -43,6 +45,9 @@ extension Rendering {
     case FlowReason.outputAmbiguous:
       "step \(writers) returns no single value for the output \(value): its parallel steps write "
         + "different ones, or the value exceeds \(StepOutput.maxReturnedBytes >> 10) KiB"
+    case FlowReason.outputRenamed:
+      "its command uses \(value), but a name with capital letters reaches another job only with the "
+        + "prefix CARILLON_INPUT_; write the name in lower case, or use that prefix"
     case FlowReason.noWorkspace:
       "its command uses $CARILLON_WORKSPACE, but the step leaves the run's host; remove its 'on' or "
         + "'spread', or copy the files in an earlier step"
@@ -56,9 +61,9 @@ extension Rendering {
       the operator role for the job, or change the flow
       """
     case FlowReason.outputMissing:
-      "its condition or its list needs an output or a result that was not written or is not a number, "
-        + "or the result of a step with parts; correct the name or the value, or test an optional one "
-        + "with 'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
+      "its condition compares an output or a result that was not written, has several lines or is not a "
+        + "number, or the result of a step with parts; correct the name or the value, or test an "
+        + "optional one with 'outputs.STEP.NAME:*' or 'results.STEP.PATH:*'"
     case FlowReason.outputDenied:
       "an output of another job may not set a parameter of job '\(part.job)'; set the value "
         + "in the step's payload, or name the output in the step's inputs"

@@ -32,7 +32,14 @@ extension StateMachine {
       return fail(StepProblem(FlowReason.outputMissing))
     }
     if !member.rule.forEach.isEmpty, !member.hasList {
-      return fail(StepProblem(member.reason.isEmpty ? FlowReason.notAList : member.reason))
+      let writer = flows[id]?.members.first {
+        $0.name == FlowStep(forEach: member.rule.forEach).listStep
+      }
+      if member.reason.isEmpty, let writer, writer.reason == FlowReason.treatedAsDone {
+        return fail(StepProblem(FlowReason.outputMissing, ["forEach", writer.name]))
+      }
+      return fail(
+        StepProblem(member.reason.isEmpty ? FlowReason.notAList : member.reason, [member.error]))
     }
     guard case (var new, let queue)? = plan(member, index, source, parent) else {
       return fail(StepProblem(FlowReason.jobUnavailable))

@@ -34,6 +34,8 @@ extension StateMachine {
     /// What is wrong with a missing value, and whether that fails even a step that does not use it.
     var problem: StepProblem?
     var isFatal = false
+    /// The name without the prefix that `variables` gives to an unsafe one.
+    var plainName = ""
 
     /// False for a name such as PGHOST, with which another job could redirect the part's secrets. No list
     /// covers all such names, but POSIX leaves those in lower case to applications.
@@ -51,19 +53,23 @@ extension StateMachine {
     let names = definition?.names[part.step]
     let inherits = definition?.inheritsValues == true
     var (found, last) = ([Offer](), [Offer]())
+    let isOwn = jobs[job: parent.job].name == job
+    let isItem = source.kind == .items
     if source.kind == .steps
-      || source.kind == .items && !part.isCommandStep && names?.readsItem != true
+      || isItem && (inherits || !part.isCommandStep) && names?.readsItem != true
     {
+      // An item may come from another job, which must not choose the parameters of the flow itself.
+      let denial = isItem && part.isCommandStep && access.isOn ? FlowReason.outputDenied : nil
       found += (JobParameters.members(of: member.input) ?? []).map {
         Offer(
-          origin: .payload, name: $0.key, value: $0.value, isVariable: false, overrides: inherits)
+          origin: .payload, name: $0.key, value: $0.value, isVariable: inherits,
+          isOwn: part.isCommandStep && isOwn && !isItem, denial: denial)
       }
     }
     let inputs = (names?.inputs ?? []).filter {
       ($0.source.field == .item) == (source.kind == .items)
     }
     let declared = source.kind == .steps ? parameters(ofVersion: parent.version) : nil
-    let isOwn = jobs[job: parent.job].name == job
     if !inputs.isEmpty {
       var scope = scope(of: part.parent, parameters: declared)
       scope.item = part.item
@@ -78,6 +84,7 @@ extension StateMachine {
       }
     }
     if source.kind == .steps, let definition {
+      found += missingOutputs(before: index, in: flow.members, definition, run: part.parent)
       let outputs = outputs(before: index, in: flow.members, definition, job: job)
       (found, last) = (
         found + outputs.filter { !$0.isLast }.map(\.offer), outputs.filter(\.isLast).map(\.offer)
@@ -135,13 +142,37 @@ extension StateMachine {
           FlowReason.outputAmbiguous, [one.name] + one.writers.sorted().map { members[$0].name })
         // A step that names the output together with its writer has dealt with the conflict.
         offer.isFatal =
-          isStrict && !step.isCleanup
+          one.isConflict && isStrict && !step.isCleanup
           && !(ancestors + [index]).contains { reader in
             definition.names[members[reader].name]?.namedOutputs.contains(one.name) == true
               && one.writers.allSatisfy(members.ancestors(of: reader).contains)
           }
       }
       return (offer, isLast(one.writers[0]))
+    }
+  }
+
+  /// Returns the outputs that a step must not take from anywhere else: those that a step which it undoes,
+  /// or which is treated as done, has not written.
+  private func missingOutputs(
+    before index: Int, in members: [FlowMember], _ definition: FlowDefinition, run: RecordID
+  ) -> [Offer] {
+    let step = definition[step: members[index].name]
+    let ancestors = members.ancestors(of: index)
+    let undone = ancestors.filter {
+      definition.hasStrictOutputs && step.undoes.contains(members[$0].name)
+    }
+    let excused = ancestors.filter { members[$0].isOrHasExcusedPart && !step.isCleanup }
+    return (undone + excused).flatMap { writer -> [Offer] in
+      let others = ancestors.filter {
+        $0 != writer && undone.contains($0) || members.ancestors(of: $0).contains(writer)
+      }
+      return unwritten(by: members[writer], of: definition, isStrict: undone.contains(writer), run)
+        .subtracting(others.flatMap { members[$0].outputs.map(\.key) }).sorted().map { name in
+          Offer(
+            origin: .output, name: name, overrides: definition.inheritsValues, isOwn: true,
+            problem: StepProblem(FlowReason.outputMissing, [name, members[writer].name]))
+        }
     }
   }
 
@@ -162,15 +193,29 @@ extension StateMachine {
   /// Gives the parameters of a step's job their values. As part of the payload, the values are validated,
   /// and keys and approvers see them.
   func addValues(toParametersOf new: inout NewExecution) -> StepProblem? {
-    guard let part = new.options.flow, let slot = new.version,
-      let own = parameters(ofVersion: slot),
-      own.values(in: new.payload) != nil, var root = JobParameters.members(of: new.payload)
+    guard let part = new.options.flow, let slot = new.version else { return nil }
+    let (own, inputs) = (parameters(ofVersion: slot), inputNames(of: part))
+    guard own != nil || !inputs.isEmpty, own.map({ $0.values(in: new.payload) != nil }) != false,
+      var root = JobParameters.members(of: new.payload)
     else { return nil }
     let offers = offers(to: part, job: jobs[job: new.job].name, readsRun: true)
     let isEvent = JobParameters.isEvent(root)
     let given = isEvent ? root.value(named: "payload")?.objectMembers ?? [] : root
     var (values, problem) = (given, StepProblem?.none)
-    for parameter in own.all {
+    // Conditions, lists and handlers read the payload, and must see the same inputs as commands do.
+    let takesAnyName =
+      !inputs.isEmpty && jobs[version: slot].definition.message.payloadSchema.isEmpty
+    for name in inputs
+    where own?.names.contains(name) != true && (takesAnyName || given.value(named: name) != nil) {
+      guard let offer = offers.first(where: { $0.name == name }), offer.origin == .input,
+        let value = offer.value
+      else { continue }
+      let parsed = value.text.flatMap {
+        "[{".utf8.contains($0.utf8.first ?? 0) ? try? JSON(parsing: $0) : nil
+      }
+      values.set(name, to: parsed ?? value)
+    }
+    for parameter in own?.all ?? [] {
       let current = given.value(named: parameter.name)
       let candidates = offers.filter {
         $0.name.utf8.elementsEqual(parameter.name.utf8) && ($0.origin != .output || $0.isSafe)
@@ -179,7 +224,7 @@ extension StateMachine {
       let firm = candidates.first { $0.origin != .output || $0.overrides }
       guard let offer = firm ?? (current == nil ? candidates.first : nil) else { continue }
       guard let value = offer.value else {
-        if offer.origin == .input || !isCleanupPart(part) { problem = problem ?? offer.problem }
+        if offer.origin == .input || !onlyReports(part) { problem = problem ?? offer.problem }
         continue
       }
       if let reason = offer.denial, !isDeclared(offer, by: part) {
@@ -201,6 +246,21 @@ extension StateMachine {
     return part.fanOut == nil ? problem : nil
   }
 
+  /// Returns the names of the inputs of a step, or of the step to which an item belongs.
+  private func inputNames(of part: FlowOptions) -> [String] {
+    let id = part.itemNumber > 0 ? flows[part.parent]?.source.options.parent : part.parent
+    return id.flatMap { definition(ofFlow: $0)?.names[part.step]?.inputs.map(\.name) } ?? []
+  }
+
+  /// Returns whether a part is, or belongs to, a cleanup step that undoes nothing. A message about a
+  /// failure must go out whatever values it lacks.
+  private func onlyReports(_ part: FlowOptions) -> Bool {
+    guard let above = flows[part.parent]?.source, above.kind != .children else { return false }
+    return above.kind == .steps
+      && definition(ofFlow: part.parent)?[step: part.step].undoesNothing == true
+      || onlyReports(above.options)
+  }
+
   /// Returns whether the schema of the run's job has a property for a value of its payload.
   private func isDeclared(_ offer: Offer, by part: FlowOptions) -> Bool {
     guard offer.origin == .run, let top = flows[part.parent]?.source.top,
@@ -214,17 +274,10 @@ extension StateMachine {
 
   /// Returns for each name that becomes a variable the offer that counts.
   private func variables(among offers: [Offer]) -> [Offer] {
-    let names = Set(offers.filter(\.isVariable).map(\.name))
     var seen: Set<String> = []
-    return offers.compactMap { offer in
-      guard
-        offer.isVariable
-          || offer.overrides && offer.origin == .payload && names.contains(offer.name)
-      else { return nil }
+    return offers.filter(\.isVariable).compactMap { offer in
       var offer = offer
-      if offer.origin == .payload {
-        offer.isOwn = offers.contains { $0.name == offer.name && $0.isOwn }
-      }
+      offer.plainName = offer.name
       if !offer.isSafe { offer.name = "CARILLON_INPUT_" + offer.name }
       return seen.insert(offer.name).inserted ? offer : nil
     }
@@ -245,20 +298,25 @@ extension StateMachine {
     let taken = Set(job.variableNames + (own?.names ?? []))
     let offers = variables(among: offers(to: part, job: job.name, readsRun: false))
       .filter { !taken.contains($0.name) }
-    let isCleanup = isCleanupPart(part)
-    for offer in offers where offer.value == nil {
-      if offer.isFatal || !isCleanup && required.contains(offer.name) { return offer.problem }
+    if onlyReports(part) { required = [] }
+    for offer in offers where offer.value == nil && (offer.isFatal || required.contains(offer.name))
+    {
+      return offer.problem
     }
     let given = (own?.values(in: new.payload) ?? []).map(\.key).filter(taken.contains)
     required.subtract(job.variableNames + offers.map(\.name) + given)
-    return isCleanup ? nil : unwrittenOutput(among: required, before: part)
+    for offer in offers where offer.overrides && required.contains(offer.plainName) {
+      return StepProblem(FlowReason.outputRenamed, [offer.plainName])
+    }
+    // A lock must be released even if the step also prints a value that other work has not supplied.
+    return isCleanupPart(part) ? nil : unwrittenOutput(among: required, before: part)
   }
 
   private func isOutsideWorkspace(_ part: FlowOptions) -> Bool {
     part.isCommandStep && (part.siteOwner == .none || part.sharesOnlyHost)
   }
 
-  /// Returns one of `names` that an earlier step would have written, had it not failed or been skipped.
+  /// Returns one of `names` that an earlier step visibly writes, but has not written.
   private func unwrittenOutput(among names: Set<String>, before part: FlowOptions) -> StepProblem? {
     guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
     else { return nil }
@@ -274,24 +332,35 @@ extension StateMachine {
     return unwrittenOutput(among: names, before: flow.source.options)
   }
 
+  /// Returns the outputs that a step or its parts visibly write, but have not written.
   /// - Parameter isStrict: false if only the steps that are treated as done count.
   private func unwritten(
     by member: FlowMember, of definition: FlowDefinition?, isStrict: Bool, _ run: RecordID
   ) -> Set<String> {
-    let isExcused = member.reason == FlowReason.treatedAsDone
-    let counts = isExcused || isStrict && !member.hasCompleted
-    if member.rule.isCommand {
-      return counts ? definition?.names[member.name]?.command.written ?? [] : []
+    let counts = isStrict || member.reason == FlowReason.treatedAsDone
+    // It is normal that no item of a list has a value.
+    guard counts || member.isOrHasExcusedPart, !(member.hasList && member.hasCompleted) else {
+      return []
     }
-    guard counts || member.inner.first?.kind == .steps,
-      let slot = version(ofPart: member.job, in: run)
-    else { return [] }
-    guard let flow = jobs[version: slot].definition.policy.flow?.value, !flow.steps.isEmpty else {
-      return CommandNames(jobs[version: slot].definition.message.command).written
+    let slot = member.rule.isCommand ? nil : version(ofPart: member.job, in: run)
+    guard let flow = slot.flatMap({ jobs[version: $0].definition.policy.flow?.value }),
+      !flow.steps.isEmpty
+    else {
+      let names =
+        slot.map { CommandNames(jobs[version: $0].definition.message.command) }
+        ?? definition?.names[member.name]?.command
+      return counts ? (names?.written ?? []).subtracting(member.outputs.map(\.key)) : []
     }
-    let steps = counts ? flow.members(for: flow.steps, job: member.job) : member.inner
-    return steps.reduce(into: []) {
-      $0.formUnion(unwritten(by: $1, of: flow, isStrict: isStrict || isExcused, run))
+    let hasSteps = member.inner.first?.kind == .steps
+    let steps = hasSteps ? member.inner : flow.members(for: flow.steps, job: member.job)
+    let returned = member.outputs.map(\.key)
+    return steps.reduce(into: []) { all, step in
+      let names = unwritten(by: step, of: flow, isStrict: counts, run)
+      // What another step has written stands, unless this one was still to override it.
+      let isPending =
+        hasSteps && !step.rule.isCleanup && !step.isBypassed
+        && (!step.isDone || step.isOrHasExcusedPart)
+      all.formUnion(isPending ? names : names.subtracting(returned))
     }
   }
 
@@ -303,7 +372,9 @@ extension StateMachine {
     let offers = offers(to: part, job: grant.jobName, readsRun: false)
     let parameters = parameters(ofVersion: executions[slot].version)?.names ?? []
     if let own = grant.parameterSchemas.first,
-      offers.contains(where: { $0.isVariable && $0.origin != .run && parameters.contains($0.name) })
+      offers.contains(where: {
+        $0.origin == .input || $0.origin == .output && parameters.contains($0.name)
+      })
     {
       grant.parameterSchemas = [own] + flowParameterSchemas(of: slot, hasAddedValues: true)
     }
@@ -311,10 +382,8 @@ extension StateMachine {
     guard !variables.isEmpty, var job = try? Job(decoding: grant.resource) else { return }
     let taken = Set(job.variableNames + parameters)
     for one in variables where !taken.contains(one.name) {
-      let name =
-        one.name.utf8.starts(with: "CARILLON_INPUT_".utf8) ? one.name.dropFirst(15) : one.name[...]
       guard let text = one.value?.plainText, !text.utf8.contains(0),
-        VariableName.problem(of: String(name), kind: "output") == nil
+        VariableName.problem(of: one.plainName, kind: "output") == nil
       else { continue }
       job.environment.append(Label(one.name, text))
     }
@@ -340,5 +409,12 @@ extension StateMachine {
     let own = InheritedValues(
       schema: declared.schema(without: []), values: Bytes(JSON.object(values).encoded.utf8))
     return [own] + outer
+  }
+}
+
+extension FlowMember {
+  fileprivate var isOrHasExcusedPart: Bool {
+    reason == FlowReason.treatedAsDone
+      || inner.first?.kind == .steps && inner.contains(where: \.isOrHasExcusedPart)
   }
 }

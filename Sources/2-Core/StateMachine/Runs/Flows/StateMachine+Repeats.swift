@@ -15,35 +15,87 @@ extension StateMachine {
       flows.wake(id, at: start, &output)
       return false
     }
-    for index in memberIndexes(in: id, where: { $0.trace.keptInputs != 0 }) {
+    for index in memberIndexes(in: id, where: \.awaitsComparison) {
       // After a failure, the comparison is left to the next requeue.
       guard let hasChanged = flows[id].flatMap({ $0.hasChangedInputs(index) }) else { continue }
+      if flows[id]?.members[index].trace.mark == .followsList {
+        renewList(of: index, in: id, nil, &output)
+      }
       flows.update(member: index, of: id, &output) { $0.trace.keptInputs = 0 }
       if hasChanged, !mutations.contains(.keepsStaleSteps) { reopen(index, of: id, &output) }
     }
     return true
   }
 
-  /// Discards a step's work, together with the lists and the skips that it has decided.
+  /// Plans the parts of a step again that repeat on a change, and the skips that the step has decided.
   private mutating func reopen(_ index: Int, of id: RecordID, _ output: inout ApplyOutput) {
-    var reopened: Set<String> = []
-    for other in index..<(flows[id]?.members.count ?? 0) {
-      guard let member = flows[id]?.members[other], let top = flows[id]?.source.top else { return }
-      let step = FlowStep(forEach: member.rule.forEach)
-      let losesList =
-        step.listStep.map(reopened.contains) == true || other == index && step.listOutput != nil
-      guard
-        other == index
-          || (losesList || member.isBypassed)
-            && flows[id]?.members.ancestors(of: other).contains(index) == true
-      else { continue }
-      reopened.insert(member.name)
-      var new = member.reopened(member.hasList && !losesList ? member.inner.map(\.unstarted) : [])
-      (new.needs, new.hasList) = (member.needs, member.hasList && !losesList)
-      new.trace = StepTrace()
-      flows.update(member: other, of: id, &output) { $0 = new }
-      flows.update(top, &output) { $0.size = $0.size + [new].size - [member].size }
+    guard let member = flows[id]?.members[index], let planner = planner(for: id) else { return }
+    let plan =
+      member.hasOwnParts ? planner.below(member, changedBy: "").resume(member.inner, from: []) : nil
+    guard plan?.doesWork != false else { return }
+    replace(index, of: id, by: member.reopened(plan?.members ?? []), &output)
+    for other in memberIndexes(in: id, where: { $0.isBypassed || $0.hasList })
+    where flows[id]?.members.ancestors(of: other).contains(index) == true {
+      guard var later = flows[id]?.members[other] else { continue }
+      let isListed = FlowStep(forEach: later.rule.forEach).listStep == member.name
+      if later.isBypassed || isListed && later.rule.isCleanup {
+        later = later.reopened(isListed ? [] : later.inner.map(\.unstarted))
+        if isListed { later.hasList = false }
+      } else if isListed, later.trace.mark == .none {
+        later.trace.mark = .followsList
+      }
+      replace(other, of: id, by: later, &output)
     }
+  }
+
+  /// Gives a step the list that has been written again. Items that were in the old list keep their work.
+  /// - Parameter result: the result that has the list, or nil if an output has it.
+  mutating func renewList(
+    of index: Int, in id: RecordID, _ result: Bytes?, _ output: inout ApplyOutput
+  ) {
+    flows.update(member: index, of: id, &output) { $0.trace.mark = .none }
+    guard let old = flows[id]?.members[index], let top = flows[id]?.source.top else { return }
+    var new = old.unstarted
+    new.hasList = false
+    if case .result(_, let path) = FlowStep(forEach: old.rule.forEach).listSource {
+      guard let result else { return }
+      setList(of: &new, at: path, in: result)
+    } else {
+      setListFromOutput(of: &new, among: flows[id]?.members ?? [])
+    }
+    guard !new.hasList || new.inner.map(\.input) != old.inner.map(\.input) else { return }
+    var earlier = Dictionary(grouping: old.inner.reversed(), by: \.input)
+    new.inner = new.inner.map { earlier[$0.input]?.popLast() ?? $0 }
+    let growth = [new].size - [old].size
+    if !((flows[top]?.progress.size ?? FlowSize()) + growth).fits || !flows.hasRoom(for: growth) {
+      (new.inner, new.hasList, new.reason) = ([], false, FlowReason.listTooLong)
+    }
+    new.trace.keptInputs = new.hasList ? old.trace.keptInputs : 0
+    replace(index, of: id, by: new, &output)
+  }
+
+  private mutating func replace(
+    _ index: Int, of id: RecordID, by new: FlowMember, _ output: inout ApplyOutput
+  ) {
+    guard let old = flows[id]?.members[index], let top = flows[id]?.source.top else { return }
+    flows.update(member: index, of: id, &output) {
+      $0 = new
+      $0.needs = old.needs
+    }
+    flows.update(top, &output) { $0.size = $0.size + [new].size - [old].size }
+  }
+
+  /// Returns a planner for a live flow, which uses the job versions of its run.
+  private func planner(for id: RecordID) -> RequeuePlanner? {
+    guard let options = flows[id]?.source.options, let parent = parentExecution(of: id) else {
+      return nil
+    }
+    var planner = RequeuePlanner(
+      self, job: jobs[job: parent.job].name, definition(ofFlow: id), options)
+    planner.run = id
+    planner.liveWorkspace =
+      flows[options.hasOwnSite ? id : options.siteOwner]?.progress.site.workspace
+    return planner
   }
 
   /// Returns whether a flow of steps that ends in this state continues instead: with the work that a
@@ -77,12 +129,7 @@ extension StateMachine {
       flow.cleansUpFirst || !flow.members.contains(where: \.isRejected)
     else { return false }
     let options = flow.source.options
-    var planner = RequeuePlanner(
-      self, job: jobs[job: executions[slot].job].name, definition(ofFlow: id), options)
-    planner.run = id
-    planner.liveWorkspace =
-      flows[options.hasOwnSite ? id : options.siteOwner]?.progress.site.workspace
-    let plan = planner.resume(flow.closedMembers, from: [])
+    guard let plan = planner(for: id)?.resume(flow.closedMembers, from: []) else { return false }
     var members = stepMembers(of: slot, flow.source, after: plan.members)
     for (index, old) in flow.members.enumerated() {
       // As for a retried command, cleanup gets the failed attempt's outputs until a retry replaces them.
@@ -112,10 +159,15 @@ extension Flow {
   fileprivate func hasChangedInputs(_ index: Int) -> Bool? {
     let before = members.ancestors(of: index).map { members[$0] }
     let isKnown = before.allSatisfy {
-      $0.isOver && $0.trace.keptInputs == 0 && (source.policy == .ignore || !$0.isFailure)
+      $0.isOver && !$0.awaitsComparison && (source.policy == .ignore || !$0.isFailure)
     }
-    return isKnown ? members.inputs(of: index) != members[index].trace.keptInputs : nil
+    let kept = members[index].trace.keptInputs
+    return isKnown ? kept != 0 && members.inputs(of: index) != kept : nil
   }
+}
+
+extension FlowMember {
+  fileprivate var awaitsComparison: Bool { trace.keptInputs != 0 || trace.mark == .followsList }
 }
 
 extension [FlowMember] {

@@ -130,7 +130,8 @@ extension StateMachine {
       }
     }
     flows.update(member: index, of: options.parent, &output) {
-      ($0.outputs, $0.trace.ambiguousOutputs) = (values, lacking)
+      ($0.outputs, $0.trace.unusableOutputs) = (values, lacking)
+      $0.trace.ambiguousOutputs = all.filter(\.isConflict).map(\.name)
     }
   }
 }

@@ -25,6 +25,11 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     guard let source = flows[id]?.source, source.kind == .steps else { return }
+    for index in memberIndexes(in: id, where: { $0.trace.mark == .followsList })
+    where state == .completed {
+      let step = FlowStep(forEach: flows[id]?.members[index].rule.forEach ?? "")
+      if case .result(name, _) = step.listSource { renewList(of: index, in: id, result, &output) }
+    }
     for index in memberIndexes(in: id, where: { $0.status == .planned && !$0.rule.forEach.isEmpty })
     {
       guard var member = flows[id]?.members[index],
@@ -54,27 +59,33 @@ extension StateMachine {
     }
   }
 
-  /// Gives a step its items, if they are in an output: as a JSON list, or one on each line.
-  private mutating func takeList(
-    fromOutputOf step: FlowStep, for index: Int, of id: RecordID, _ output: inout ApplyOutput
-  ) {
-    guard let (writer, name) = step.listOutput, let top = flows[id]?.source.top,
-      var member = flows[id]?.members[index], !member.hasList,
-      let source = flows[id]?.members.first(where: { $0.name == writer })
+  /// Gives a step the items in an output: a JSON list, or one on each line. The list is empty if no item
+  /// of the writer had a value, or if the writer has failed before a cleanup step had anything to remove.
+  func setListFromOutput(of member: inout FlowMember, among members: [FlowMember]) {
+    guard let (writer, name) = FlowStep(forEach: member.rule.forEach).listOutput,
+      let source = members.first(where: { $0.name == writer })
     else { return }
-    let isEmptyFanOut = source.hasList && source.inner.isEmpty
-    if let text = source.outputs.first(where: { $0.key == name })?.value
-      ?? (isEmptyFanOut ? "" : nil)
-    {
-      let lines = text.utf8.split(separator: 0x0A).map {
-        JSON.string(String(decoding: $0, as: UTF8.self))
-      }
-      let isList = (try? JSON(parsing: text)).map { if case .array = $0 { true } else { false } }
-      setList(
-        of: &member, at: [], in: Bytes((isList == true ? text : JSON.array(lines).encoded).utf8))
-    } else {
-      member.reason = FlowReason.outputMissing
+    let isEmpty =
+      source.hasList && !source.trace.unusableOutputs.contains(name)
+      || member.rule.isCleanup && source.hasFailed
+    guard let text = source.outputs.first(where: { $0.key == name })?.value ?? (isEmpty ? "" : nil)
+    else {
+      (member.reason, member.error) = (FlowReason.outputMissing, "\(name) \(writer)")
+      return
     }
+    var list = JSON.array(
+      text.utf8.split(separator: 0x0A).map { .string(String(decoding: $0, as: UTF8.self)) }
+    ).encoded
+    if case .array? = try? JSON(parsing: text) { list = text }
+    setList(of: &member, at: [], in: Bytes(list.utf8))
+  }
+
+  private mutating func takeOutputList(for index: Int, of id: RecordID, _ output: inout ApplyOutput)
+  {
+    guard var member = flows[id]?.members[index], !member.hasList, !member.rule.forEach.isEmpty,
+      let top = flows[id]?.source.top
+    else { return }
+    setListFromOutput(of: &member, among: flows[id]?.members ?? [])
     if !grow(top, by: member.inner.size, &output) {
       (member.inner, member.hasList, member.reason) = ([], false, FlowReason.listTooLong)
     }
@@ -123,7 +134,7 @@ extension StateMachine {
       switch verdict {
       case .wait: break
       case .run:
-        takeList(fromOutputOf: definition[step: step.name], for: index, of: id, &output)
+        takeOutputList(for: index, of: id, &output)
         ready.append(index)
       case .skip(let reason):
         flows.update(member: index, of: id, &output) {

@@ -58,6 +58,11 @@ struct StepCondition: Sendable, Hashable {
   /// All the values that the condition reads.
   var sources: [ValueSource] { termSources.map(\.0) + comparisons.map(\.right) }
 
+  /// The steps whose outputs are compared with a constant, rather than searched.
+  var comparedSteps: [String] {
+    self[.outputs].filter { $0.op != .has && $0.other == nil }.map { $0.key(at: 0) }
+  }
+
   var comparesWithVariable: Bool { termSources.contains { $0.1.other?.isEmpty == true } }
 
   /// Returns the parts of a step's result that are compared with other values.
@@ -155,6 +160,12 @@ struct StepCondition: Sendable, Hashable {
     let excused = members.filter { $0.reason == FlowReason.treatedAsDone }.map(\.name)
     for term in self[.results] where term.value != nil && excused.contains(term.key(at: 0)) {
       missing |= term.bit & ~bits
+    }
+    // The values of several items equal no single value, so such a comparison would always mislead.
+    for (source, term) in termSources
+    where comparesValues && source.field == .outputs && term.op != .has {
+      let hasLines = scope.value(of: source)?.text?.utf8.contains(0x0A) == true
+      if hasLines, !term.text.contains(0x0A) { missing |= term.bit }
     }
     for comparison in comparisons where comparesValues {
       let (bit, holds) = (comparison.bit, comparison.holds(in: scope))

@@ -11,6 +11,9 @@ struct StepOutput {
   var text: String?
   /// The indexes of the members that wrote the name, apart from those that a later one overrides.
   var writers: [Int]
+  /// Whether different jobs or commands disagree about the value. Parallel runs of one job cannot choose
+  /// different names, so their conflict matters only to a step that uses the name.
+  var isConflict = false
 
   /// Returns one value for each name. A step overrides the steps that it depends on.
   /// - Parameter order: the steps whose outputs count, each before the steps that it depends on.
@@ -20,9 +23,10 @@ struct StepOutput {
     var ancestors: [Int: Set<Int>] = [:]
     for index in order {
       for (name, text) in members[index].writtenOutputs {
+        let isConflict = members[index].trace.ambiguousOutputs.contains(name)
         guard let place = places[name] else {
           places[name] = all.count
-          all.append(StepOutput(name: name, text: text, writers: [index]))
+          all.append(StepOutput(name: name, text: text, writers: [index], isConflict: isConflict))
           continue
         }
         guard isStrict else { continue }
@@ -36,6 +40,10 @@ struct StepOutput {
         if text.map({ all[place].text?.utf8.elementsEqual($0.utf8) }) != true {
           all[place].text = nil
         }
+        let isOneJob = all[place].writers.allSatisfy {
+          !members[$0].rule.isCommand && members[$0].job == members[index].job
+        }
+        if isConflict || all[place].text == nil && !isOneJob { all[place].isConflict = true }
       }
     }
     return all
@@ -58,6 +66,6 @@ struct StepOutput {
 
 extension FlowMember {
   fileprivate var writtenOutputs: [(name: String, text: String?)] {
-    outputs.map { ($0.key, $0.value) } + trace.ambiguousOutputs.map { ($0, nil) }
+    outputs.map { ($0.key, $0.value) } + trace.unusableOutputs.map { ($0, nil) }
   }
 }

@@ -12,6 +12,8 @@ struct StepTrace: Sendable, Hashable {
     case requested
     /// An operator has treated the step as done for this run.
     case done
+    /// The step keeps its items, but the step with its list runs again and may change that list.
+    case followsList
   }
 
   var mark = Mark.none
@@ -21,7 +23,9 @@ struct StepTrace: Sendable, Hashable {
   /// A hash of the inputs with which the step's kept work was done, or 0 unless that has yet to be
   /// compared with its new inputs.
   var keptInputs: UInt64 = 0
-  /// The outputs of the member's own flow for which it has no single value.
+  /// The outputs of the member's own flow for which it returns no value, and those among them that
+  /// unordered steps disagree about.
+  var unusableOutputs: [String] = []
   var ambiguousOutputs: [String] = []
   /// The parts of the step's result, as JSON, that conditions compare with other values.
   var resultValues: [Label] = []
@@ -33,6 +37,7 @@ struct StepTrace: Sendable, Hashable {
   func write(to record: inout RecordWriter) {
     record.byte(mark.rawValue)
     for number in [command, result, keptInputs] { record.number(number) }
+    record.texts(unusableOutputs)
     record.texts(ambiguousOutputs)
     record.labels(resultValues)
   }
@@ -42,6 +47,7 @@ extension StepTrace {
   init(from record: inout RecordReader) {
     self.init(
       mark: record.value(), command: record.number(), result: record.number(),
-      keptInputs: record.number(), ambiguousOutputs: record.texts(), resultValues: record.labels())
+      keptInputs: record.number(), unusableOutputs: record.texts(),
+      ambiguousOutputs: record.texts(), resultValues: record.labels())
   }
 }

@@ -41,6 +41,8 @@ struct RequeuePlanner {
   /// If the plan is for a retry of a live flow, that flow and its workspace.
   var run = RecordID.none
   var liveWorkspace: RecordID?
+  /// The step of an enclosing flow that has changed the inputs of this flow, if one has.
+  var changedBy: String?
 
   init(_ machine: StateMachine, job: String, _ definition: FlowDefinition?, _ options: FlowOptions)
   {
@@ -53,7 +55,7 @@ struct RequeuePlanner {
   var followsSixRules: Bool { machine.version.follows(.sixFlowRules) }
 
   /// Returns the planner for the flow that a member will open.
-  func below(_ member: FlowMember) -> RequeuePlanner {
+  func below(_ member: FlowMember, changedBy cause: String? = nil) -> RequeuePlanner {
     var inner = FlowOptions()
     inner.depth = options.depth + 1
     inner.staysOnHost = kind != .children && (options.staysOnHost || !options.host.isEmpty)
@@ -71,7 +73,7 @@ struct RequeuePlanner {
     }
     let next = kind == .hosts ? definition : machine.flowDefinition(ofPart: member.job, in: run)
     var planner = RequeuePlanner(machine, job: member.job, next, inner)
-    (planner.run, planner.liveWorkspace) = (run, liveWorkspace)
+    (planner.run, planner.liveWorkspace, planner.changedBy) = (run, liveWorkspace, cause)
     return planner
   }
 
@@ -136,7 +138,8 @@ struct RequeuePlanner {
     }
     if kind == .steps { return StepRepeats(self, earlier, from: from).plan }
     let inner = earlier.map {
-      $0.isDone && from.isEmpty ? nil : below($0).resume($0.inner, from: from)
+      $0.isDone && from.isEmpty && (changedBy == nil || $0.trace.mark == .done)
+        ? nil : below($0, changedBy: changedBy).resume($0.inner, from: from)
     }
     let members = zip(earlier, inner).map { old, inner in
       inner.map { old.reopened($0.members) } ?? old.repeated
@@ -150,6 +153,11 @@ struct RequeuePlanner {
         (part.runs, part.reason) = (
           true, old.isDone ? .requested : old.hasFailed ? .unfinished : .notRun
         )
+        if let changedBy, old.isDone {
+          (part.reason, part.cause, part.repeatsWork) = (
+            .inputsMayChange, changedBy, !old.hasOwnParts
+          )
+        }
         if selectsHosts { part.path = "*" }
       }
       plan.add(members[index], part, inner: inner[index] ?? Plan())
@@ -166,6 +174,9 @@ extension FlowMember {
   var hasCompletedWork: Bool {
     !rule.isCleanup && (hasCompleted || inner.contains(where: \.hasCompletedWork))
   }
+
+  /// Whether the member has steps, items or hosts, which a requeue can keep or repeat one by one.
+  var hasOwnParts: Bool { inner.first.map { $0.kind != .children } == true }
 
   /// Returns the member as it is planned to run again, with these members for its own flow.
   func reopened(_ inner: [FlowMember]) -> FlowMember {

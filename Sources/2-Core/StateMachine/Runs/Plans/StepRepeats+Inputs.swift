@@ -15,12 +15,40 @@ extension StepRepeats {
       !isExcused(index)
     else { return }
     guard member.inner.first?.kind == .steps else {
-      if repeatsOnChange(index), member.hasValues { restart(index, .changed) }
+      if repeatsOnChange(index), member.hasValues { restart(index, .changed, isolated: true) }
       return
     }
     let inner = planner.below(fresh[index]).resume(member.inner, from: [])
     guard inner.doesWork, repeatsOnChange(index) else { return }
-    (decisions[index], resumed[index]) = (Decision(reason: .changed, invalidates: true), inner)
+    (decisions[index], resumed[index]) = (Decision(reason: .changed, repeatsParts: true), inner)
+  }
+
+  /// Repeats a step because an enclosing flow gives it other values than before.
+  mutating func takeNewInputs(_ index: Int, from cause: String) {
+    guard let member = old[index], !steps[index].isCleanup, !decisions[index].restarts,
+      repeatsOnChange(index), member.isDone || member.hasCompletedWork || member.isBypassed
+    else { return }
+    guard member.hasOwnParts, !isExcused(index) else {
+      return restart(index, .inputsMayChange, cause, isolated: true)
+    }
+    let inner = planner.below(member, changedBy: cause).resume(member.inner, from: [])
+    guard inner.doesWork else { return }
+    if !decisions[index].runs {
+      decisions[index] = Decision(reason: .inputsMayChange, cause: cause)
+    }
+    (decisions[index].repeatsParts, resumed[index]) = (true, inner)
+  }
+
+  /// Returns whether a step keeps its items although its list is written again.
+  mutating func followsNewList(_ index: Int) -> Bool {
+    guard planner.followsSixRules,
+      planner.definition?.repeatsOnChange == true || repeatsOnChange(index),
+      let source = steps[index].listStep.flatMap(self.index(of:)), doesWork(source),
+      old[index]?.hasList == true, !steps[index].isCleanup, !isExcused(index),
+      !decisions[index].restarts, decisions[index].reason != .stillSkipped
+    else { return false }
+    decisions[index].listedBy = steps[source].name
+    return true
   }
 
   /// Returns a step that runs again and may then give other values to a step whose work is kept.
@@ -36,38 +64,57 @@ extension StepRepeats {
     }
   }
 
+  /// Returns a step that runs again in a kept step's workspace. Files cannot be compared, so the plan
+  /// only warns about them.
+  private func writerOfFiles(before index: Int) -> Int? {
+    guard let workspace = old[index]?.workspace, workspace != .none, !steps[index].isCleanup else {
+      return nil
+    }
+    return ancestors[index].last {
+      decisions[$0].restarts && doesWork($0) && old[$0]?.workspace == workspace
+    }
+  }
+
   mutating func followChanges(_ index: Int) {
-    if decisions[index].runs,
+    if decisions[index].runs, decisions[index].listedBy == nil,
       let source = steps[index].listOutput.flatMap({ self.index(of: $0.step) }),
       decisions[source].runs
     {
       restart(index, .follows, steps[source].name)
     }
-    guard repeatsOnChange(index), let source = sourceOfChange(to: index) else { return }
+    guard repeatsOnChange(index), planner.changedBy == nil, let source = sourceOfChange(to: index)
+    else { return }
     decisions[index].changedBy = steps[source].name
   }
 
   /// Completes the description of a step, and gives kept work the inputs to compare with.
-  func explain(_ index: Int, _ part: inout RequeuePlan.Part, _ member: inout FlowMember) {
+  func explain(
+    _ index: Int, _ part: inout RequeuePlan.Part, _ member: inout FlowMember,
+    _ inner: inout RequeuePlanner.Plan
+  ) {
     let decision = decisions[index]
-    if member.trace.mark != .done { member.trace.mark = .none }
-    if decision.restarts, steps[index].listOutput != nil {
-      (member.hasList, member.inner) = (false, [])
+    if member.trace.mark != .done {
+      member.trace.mark = decision.listedBy == nil ? .none : .followsList
     }
     if decision.restarts {
       member.trace = StepTrace()
-    } else if let cause = decision.changedBy {
-      if member.trace.keptInputs == 0,
+      if steps[index].listOutput != nil { (member.hasList, member.inner) = (false, []) }
+    } else if let cause = decision.changedBy ?? decision.listedBy {
+      if decision.changedBy != nil,
         let place = earlier.firstIndex(where: { $0.name == member.name })
       {
-        member.trace.keptInputs = earlier.inputs(of: place)
+        if member.trace.keptInputs == 0 { member.trace.keptInputs = earlier.inputs(of: place) }
+        if earlier[place].hasOwnParts {
+          inner = planner.below(member, changedBy: cause).resume(earlier[place].inner, from: [])
+        }
+        part.repeatsWork = !earlier[place].hasOwnParts || inner.parts.contains(where: \.repeatsWork)
       }
-      (part.runs, part.repeatsWork, part.cause) = (true, true, cause)
+      (part.runs, part.cause) = (true, cause)
       if !decision.runs { part.reason = .inputsMayChange }
     } else if decision.reason == .kept {
       if isExcused(index) {
         part.reason = .treatedAsDone
-      } else if let source = sourceOfChange(to: index) {
+      } else if let source = sourceOfChange(to: index) ?? writerOfFiles(before: index) {
         (part.reason, part.cause) = (.keptWithOldInputs, steps[source].name)
       } else if member.isDone, planner.isEdited(member) {
         part.reason = .keptDespiteEdit
@@ -99,13 +146,19 @@ extension StepRepeats {
   /// The failed cleanup steps whose work is still there. The new run repeats them before that work, which
   /// would otherwise be abandoned.
   private var cleanupsToRunFirst: [Int] {
-    let isLost = earlier.contains { planner.hasLostFiles($0) || planner.hasLostHost($0) }
+    let isLost = earlier.contains {
+      planner.hasLostFiles($0) || planner.hasLostHost($0)
+        || !$0.ranOn.isEmpty && !planner.machine.knows(host: $0.ranOn)
+    }
     guard from.count <= 1, !isLost, steps.indices.contains(where: doesWork) else { return [] }
     var unplanned = self
     unplanned.decisions = decisions.map { _ in Decision() }
     return steps.indices.filter { index in
       let step = steps[index]
-      guard old[index]?.isFailure == true, !step.undoesNothing, unplanned.canRunAlone(index) else {
+      // A step that lacked a value would only fail again.
+      guard old[index]?.isFailure == true, old[index]?.execution != RecordID.none,
+        !step.undoesNothing, unplanned.canRunAlone(index)
+      else {
         return false
       }
       return step.when == .failure

@@ -15,6 +15,10 @@ struct StepRepeats {
     var restores = false
     /// The earlier step that may change the inputs of this step's kept work, which is then repeated.
     var changedBy: String?
+    /// The earlier step that may change this step's list.
+    var listedBy: String?
+    /// Whether some of the step's completed parts run again, which does not affect the steps after it.
+    var repeatsParts = false
 
     var runs: Bool { reason != .kept && reason != .stillSkipped }
   }
@@ -46,6 +50,7 @@ struct StepRepeats {
     let beforeKept = Set(kept.flatMap(earlier.ancestors).map { earlier[$0].name })
     for index in steps.indices {
       decideAlone(index, precedesKept: beforeKept.contains(steps[index].name))
+      if let cause = planner.changedBy { takeNewInputs(index, from: cause) }
     }
     let cleanups = earlier.indices.filter {
       earlier[$0].rule.isCleanup && earlier[$0].execution != .none
@@ -202,7 +207,9 @@ struct StepRepeats {
         || steps[index].isCleanup && (doesWork($0) || isSkipped && decisions[$0].runs)
     }
     if let cause { restart(index, .follows, steps[cause].name) }
-    guard decisions[index].runs, let source = listSource(of: index) else { return }
+    guard !followsNewList(index), decisions[index].runs, let source = listSource(of: index) else {
+      return
+    }
     if decisions[source].runs {
       restart(index, .follows, steps[source].name)
     } else if !keepsList(index), decisions[source].reason == .kept {
@@ -211,7 +218,10 @@ struct StepRepeats {
     }
   }
 
-  mutating func restart(_ index: Int, _ reason: RequeuePlan.Reason, _ cause: String = "") {
+  /// - Parameter isolated: whether the steps after it run again only if their inputs change.
+  mutating func restart(
+    _ index: Int, _ reason: RequeuePlan.Reason, _ cause: String = "", isolated: Bool = false
+  ) {
     if isExcused(index), ![.undone, .possiblyUndone, .changed].contains(reason) { return }
     // The reason explains why completed work is repeated. Otherwise the first reason stands.
     if !decisions[index].runs || !decisions[index].restarts && old[index]?.hasCompletedWork == true
@@ -220,7 +230,7 @@ struct StepRepeats {
     }
     decisions[index].restarts = true
     // A cleanup step that declares what it undoes has left the other steps' work intact.
-    if !steps[index].isCleanup, reason != .undone { decisions[index].invalidates = true }
+    if !steps[index].isCleanup, reason != .undone, !isolated { decisions[index].invalidates = true }
   }
 
   func isExcused(_ index: Int) -> Bool { old[index]?.trace.mark == .done }
@@ -229,7 +239,7 @@ struct StepRepeats {
     let decision = decisions[index]
     return !steps[index].isCleanup
       && (decision.restarts || decision.invalidates || decision.restores
-        || decision.changedBy != nil)
+        || decision.repeatsParts || decision.changedBy ?? decision.listedBy != nil)
   }
 
   func index(of name: String) -> Int? { steps.firstIndex { $0.name == name } }
@@ -259,8 +269,9 @@ struct StepRepeats {
         member.isKept = true
       }
       member.needs = fresh[index].needs
-      if planner.followsSixRules { explain(index, &part, &member) }
-      plan.add(member, part, inner: decision.restarts ? .init() : resumed[index])
+      var inner = decision.restarts ? .init() : resumed[index]
+      if planner.followsSixRules { explain(index, &part, &member, &inner) }
+      plan.add(member, part, inner: inner)
     }
     return plan
   }
