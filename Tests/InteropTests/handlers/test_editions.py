@@ -111,7 +111,7 @@ class Editions(NodeCase):
             ("run", "--edition", "2027", "--", "true"),
             ("module", "apply", ROOT / "cluster/examples/nightly-etl"),
         ]:
-            self.assertIn("has no editions yet", self.ctl(*words, status=None).stderr)
+            self.assertIn("requires release 0.6.0", self.ctl(*words, status=None).stderr)
 
     def test_an_earlier_clusterctl_keeps_what_it_cannot_see(self):
         program = old_clusterd("5fb6ca8").with_name("clusterctl")

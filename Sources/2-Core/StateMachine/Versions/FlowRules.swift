@@ -39,7 +39,7 @@ extension StateMachine {
     options.run = above?.options.run ?? (version.follows(.wholeRuns) ? id : .none)
     options.followsSixRules =
       above.flatMap { $0.kind == .children ? nil : $0.options.followsSixRules }
-      ?? (options.run != .none && version.follows(.sixFlowRules))
+      ?? (options.run != .none && version.follows(.sixRules))
   }
 
   /// Gives the newest rules to a run that was created before the upgrade but has not begun, because it
@@ -53,7 +53,7 @@ extension StateMachine {
   func previewRules(_ options: inout FlowOptions, below id: RecordID) {
     var above = flows[id]?.source.options
     if executions.slot(of: id).map({ executions[$0].isFixed }) == false { above = nil }
-    guard version.follows(.sixFlowRules), above?.flowRules ?? .current == .current else { return }
+    guard version.follows(.sixRules), above?.flowRules ?? .current == .current else { return }
     (options.run, options.followsSixRules) = (RecordID(.max), true)
   }
 }

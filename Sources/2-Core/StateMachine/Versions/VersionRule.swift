@@ -372,7 +372,7 @@ public struct VersionRule: Sendable {
   // MARK: Version 12
 
   /// A new run follows the six rules of flows, and a requeue is planned by them. See `FlowRules`.
-  public static let sixFlowRules = VersionRule(since: .v12)
+  public static let sixRules = VersionRule(since: .v12)
   /// A job has an edition, which a change keeps unless it names another one.
   public static let editions = VersionRule(since: .v12)
   /// A manifest accepts the keys of a job file, and a job of any origin can be a listener.

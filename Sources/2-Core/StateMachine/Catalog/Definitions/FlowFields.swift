@@ -52,10 +52,10 @@ extension FieldTable<Job> {
   private static var steps: JobField {
     var field = row("steps", \.steps, "steps", .steps)
     field.check = { job, path throws(Refusal) in
-      try FlowCheck.steps(of: job, path, at: VersionRule.sixFlowRules.since.rawValue)
+      try FlowCheck.steps(of: job, path, at: VersionRule.sixRules.since.rawValue)
     }
     field.earlierCheck = (
-      .sixFlowRules,
+      .sixRules,
       { job, path, version throws(Refusal) in
         try FlowCheck.steps(
           of: job, path, at: min(version, VersionRule.stepsOnHosts.since.rawValue))

@@ -15,7 +15,7 @@ extension StateMachine {
   /// Keeps an event's undeclared values from the jobs of a listener's steps, unless its sender could
   /// have passed them directly.
   func limitSender(of event: EventRecord, _ new: inout NewExecution) {
-    guard version.follows(.sixFlowRules), event.source != StateMachine.systemSource else { return }
+    guard version.follows(.sixRules), event.source != StateMachine.systemSource else { return }
     let (rights, steps) = (
       access.rights(of: event.principal), flowDefinition(of: new.job)?.steps ?? []
     )

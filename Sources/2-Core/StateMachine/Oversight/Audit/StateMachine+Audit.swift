@@ -41,7 +41,7 @@ extension StateMachine {
       case .cancelExecution: try (command.request() as CancelExecutionRequest).reason
       case .abandonExecution: try (command.request() as AbandonExecutionRequest).reason
       case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
-      case .requeue where version.follows(.sixFlowRules):
+      case .requeue where version.follows(.sixRules):
         try command.decode(RequeueCommand.init).options?.note ?? ""
       case .closeSession: try (command.request() as CloseSessionRequest).reason
       case .drainHost: try (command.request() as DrainHostRequest).note

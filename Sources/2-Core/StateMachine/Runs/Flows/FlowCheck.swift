@@ -129,7 +129,7 @@ enum FlowCheck {
     try Bounds.check(text: step.forEach, forEach, 1_024)
     if step.forEach.isEmpty {
       if step.parallel > 0 { throw .required(forEach) }
-    } else if step.listSource == nil, step.listOutput == nil || !version.follows(.sixFlowRules) {
+    } else if step.listSource == nil, step.listOutput == nil || !version.follows(.sixRules) {
       throw .flow(FlowRefusal(.badListPointer, forEach, names: [step.forEach]))
     }
     guard case .payload(let path) = step.listSource, !step.payload.isEmpty else { return }
