@@ -46,7 +46,9 @@ enum DisplayName {
   private static let fieldLabels: [String: String] = {
     let others =
       ScheduleFields(base: Schedule()).fields + SettingsPages.rows.map { $0.field(Settings()) }
-    let pairs = FieldInfo.job.map { ($0.path, $0.label) } + others.map { ($0.name, $0.label) }
+    // Every list request has a filter too, and it is not a job's event filter.
+    let ofJob = FieldInfo.job.filter { $0.path != "filter" }
+    let pairs = ofJob.map { ($0.path, $0.label) } + others.map { ($0.name, $0.label) }
     return Dictionary(pairs) { first, _ in first }
   }()
 
