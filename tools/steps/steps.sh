@@ -317,7 +317,7 @@ step_kit() {
     WEED=$(cluster/package/conda-forge Tests/InteropTests/bucket/packages.txt)/seaweedfs/bin/weed
     export WEED
   fi
-  tests own_network env PYTHON="$PWD/Tests/ReleaseTests/python" Tests/ReleaseTests/check-kit "$kit" $bin
+  tests own_network env PYTHON="$PWD/Tests/ReleaseTests/python" tools/steps/check-kit "$kit" $bin
   is_upgraded_from "$1" || { echo "this sample tests the rolling upgrade of another kit"; return; }
   find_programs "$1" "the rolling upgrade" || return 0
   tests own_network env OLD="$old" "$kit/rolling" $bin
