@@ -14,7 +14,7 @@ public enum Edition: UInt32, Sendable, CaseIterable {
   /// The paths of a job's Boolean fields that the edition decides unless they are set.
   public static let switches = [
     "stop_on_error", "may_move", "inherit_values", "strict_outputs", "repeat_on_change",
-    "include_parts",
+    "include_parts", "ssh_hosts", "interruption_uses_retry",
   ]
 
   public init?(text: String) {
@@ -50,6 +50,8 @@ extension Job {
     job.inheritValues = inheritValues ?? is2027
     job.strictOutputs = strictOutputs ?? is2027
     job.repeatOnChange = repeatOnChange ?? is2027
+    job.sshHosts = sshHosts ?? is2027
+    job.interruptionUsesRetry = interruptionUsesRetry ?? (!is2027 && retry?.onLost != .repeat)
     if cleanupScope == .unspecified { job.cleanupScope = is2027 ? .run : .needs }
     if event.utf8.starts(with: "execution.".utf8) || event.utf8.starts(with: "*".utf8) {
       job.includeParts = includeParts ?? !is2027
@@ -72,6 +74,9 @@ extension Job {
     job.includeParts = full.includeParts
     let hasScript = hasShellLines || steps.contains { running(step: $0.name).hasShellLines }
     job.stopOnError = hasScript ? full.stopOnError : stopOnError
+    job.sshHosts = maySelectUnnamedHosts ? full.sshHosts : sshHosts
+    let hasLauncher = !launcher.isEmpty || steps.contains { !$0.launcher.isEmpty }
+    job.interruptionUsesRetry = hasLauncher ? full.interruptionUsesRetry : interruptionUsesRetry
     if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }
     // In a job file of edition 2027, a target without a mode would select many hosts.
     if target?.mode == .unspecified { job.target?.mode = .one }
@@ -92,6 +97,19 @@ extension Job {
       }
     }
     return job
+  }
+
+  /// Whether `sshHosts` can matter: the job's commands run on many hosts, or a selector may only exclude.
+  private var maySelectUnnamedHosts: Bool {
+    let selectors = ([placement?.required ?? ""] + steps.map(\.on)).map { " " + $0 }
+    let negations = ["!=", "NOT", " -", "(-", "\"\"", "''"].map { Array($0.utf8) }
+    return (isCommand || !steps.isEmpty)
+      && (target?.mode == .all || target?.mode == .count
+        || selectors.contains { text in
+          let bytes = Array(text.utf8)
+          return bytes.indices.contains { at in negations.contains { bytes[at...].starts(with: $0) }
+          }
+        })
   }
 
   /// Whether the job leaves the host of a run that has it as a step, unless the step forbids that.

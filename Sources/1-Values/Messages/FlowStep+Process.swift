@@ -8,6 +8,8 @@ extension Job {
     (job.command, job.steps, job.secrets) = (step.command, [], step.secrets(over: secrets))
     if !step.user.isEmpty { job.user = step.user }
     if !step.launcher.isEmpty { (job.launcher, job.launcherOptions) = (step.launcher, []) }
+    if step.keepBackground { (job.keepBackground, job.waitForBackground) = (true, false) }
+    job.expectReboot = step.expectReboot
     job.environment.override(with: step.environment)
     job.launcherOptions.override(with: step.launcherOptions)
     return job

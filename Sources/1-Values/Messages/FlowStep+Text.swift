@@ -13,7 +13,8 @@ extension FlowStep {
     when=failure, when=always, condition="FILTER", undoes=STEP,STEP, undoes=none, undoes=all, \
     allow-failure, for-each=POINTER, parallel=N, input.NAME=SOURCE, on=HOST, spread, share-workspace, \
     repeat-on-change, timeout=DURATION, retries=N, retry-delay=DURATION, retry-scope=flow, \
-    retry-scope=commands, user=NAME, env=KEY=VALUE, secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
+    retry-scope=commands, user=NAME, expect-reboot, keep-background, env=KEY=VALUE, \
+    secret=NAME=VARIABLE, via=LAUNCHER and with=KEY=VALUE
     """
 
   private static let conditions: [(word: String, when: When)] = [
@@ -105,6 +106,8 @@ extension FlowStep {
         Self.conditions.first { $0.word == value.lowercased() }?.when,
         "the value success, failure or always")
     case "allow-failure": allowFailure = try flag()
+    case "expect-reboot": expectReboot = try flag()
+    case "keep-background": keepBackground = try flag()
     case "spread": spread = try flag()
     case "share-workspace": shareWorkspace = try flag()
     case "repeat-on-change": repeatOnChange = try flag()
@@ -197,6 +200,8 @@ extension FlowStep {
     add("retry-delay", retryDelay?.exactText)
     add("retry-scope", Self.retryScopes.first { $0.scope == retryScope }?.word)
     add("user", user)
+    if expectReboot { words.append("expect-reboot") }
+    if keepBackground { words.append("keep-background") }
     for pair in environment { add("env", "\(pair.key)=\(pair.value)") }
     for secret in secrets { add("secret", secret.text) }
     add("via", launcher)

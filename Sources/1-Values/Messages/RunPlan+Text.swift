@@ -38,6 +38,24 @@ extension Target {
   }
 }
 
+extension OmittedHosts {
+  /// A sentence that names the first hosts, and says why they are left out and what to do.
+  public var inWords: String {
+    let shown = hosts.prefix(10).map { "'\($0)'" }
+    let more = Int(hostCount) > shown.count ? " and \(Int(hostCount) - shown.count) more" : ""
+    let (noun, verb) = hostCount == 1 ? ("host", "is") : ("hosts", "are")
+    let cause =
+      switch reason {
+      case .absent:
+        "away for longer than --seen-within; bring such a host back, or run 'clusterctl host forget'"
+      case .sshHost:
+        "reached over SSH, and not selected by name or label; use edition 2027, or set sshHosts"
+      default: "unable to run the job; check its queue, user, handler and settings"
+      }
+    return "\(noun) \(shown.joined(separator: ", "))\(more) \(verb) left out: \(cause)"
+  }
+}
+
 extension RunPlan {
   /// Returns the selectors of a part that the run as a whole does not have.
   public func ownPlacement(of part: Part) -> [String] {

@@ -158,6 +158,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution__labels_entry(void) { return &carillon__v1__execution__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution__parameters_entry(void) { return &carillon__v1__execution__parameters_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__execution(void) { return &carillon__v1__execution__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__omitted_hosts(void) { return &carillon__v1__omitted_hosts__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__failed_part(void) { return &carillon__v1__failed_part__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__waiting(void) { return &carillon__v1__waiting__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__attempt(void) { return &carillon__v1__attempt__descriptor; }

@@ -393,6 +393,10 @@ public struct Execution: WireMessage {
   public var runHost: String = ""
   /// The first ten hosts that the run has left because they became unavailable, oldest first.
   public var lostHosts: [String] = []
+  /// The known hosts that the selector matched, but that this run on all hosts has left out.
+  public var omittedHosts: [OmittedHosts] = []
+  /// Whether the command has ended, and the attempt is waiting for its host to come back from a reboot.
+  public var awaitingReboot: Bool = false
   /// Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher
   /// succeeds or an operator abandons the attempt.
   public var stopError: String = ""
@@ -403,7 +407,7 @@ public struct Execution: WireMessage {
   /// GetExecution sets this field, and not with `omit_payload`.
   public var parameters: [Label] = []
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], stopError: String = "", reportError: String = "", parameters: [Label] = []) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = []) {
     self.id = id
     self.state = state
     self.job = job
@@ -473,6 +477,8 @@ public struct Execution: WireMessage {
     self.run = run
     self.runHost = runHost
     self.lostHosts = lostHosts
+    self.omittedHosts = omittedHosts
+    self.awaitingReboot = awaitingReboot
     self.stopError = stopError
     self.reportError = reportError
     self.parameters = parameters
@@ -482,6 +488,69 @@ public struct Execution: WireMessage {
     self.retryBox = retry.map { Box($0) }
     self.timeoutsBox = timeouts.map { Box($0) }
     self.failedPartBox = failedPart.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// Hosts that a run on all hosts leaves out for the same reason, although its selector matches them.
+public struct OmittedHosts: WireMessage {
+  /// Why the hosts are left out.
+  public enum Reason: WireEnum {
+    case unspecified
+    /// The hosts have been away for longer than `Target.seen_within`.
+    case absent
+    /// The hosts have no worker, and the job does not have `ssh_hosts`.
+    case sshHost
+    /// The hosts cannot run the job, for example because of its queue, its user or its handler.
+    case unsuitable
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .absent
+      case 2: self = .sshHost
+      case 3: self = .unsuitable
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .absent: 1
+      case .sshHost: 2
+      case .unsuitable: 3
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "REASON_UNSPECIFIED"
+      case .absent: "ABSENT"
+      case .sshHost: "SSH_HOST"
+      case .unsuitable: "UNSUITABLE"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .absent, .sshHost, .unsuitable]
+  }
+
+  /// Why the hosts are left out.
+  public var reason: OmittedHosts.Reason = .unspecified
+  /// The names of the first 100 hosts, in order.
+  public var hosts: [String] = []
+  /// The number of hosts.
+  public var hostCount: UInt32 = 0
+
+  public init(reason: OmittedHosts.Reason = .unspecified, hosts: [String] = [], hostCount: UInt32 = 0) {
+    self.reason = reason
+    self.hosts = hosts
+    self.hostCount = hostCount
   }
 
   public init() {}
@@ -2162,8 +2231,10 @@ public struct RunPlan: WireMessage {
     public var jobMissing: Bool = false
     /// The condition under which the step runs, if it has one.
     public var condition: String = ""
+    /// The known hosts that the selector matches, but that a part on all hosts would leave out.
+    public var omittedHosts: [OmittedHosts] = []
 
-    public init(path: String = "", job: String = "", jobVersion: UInt64 = 0, command: String = "", handler: String = "", module: String = "", bundle: String = "", user: String = "", placement: [String] = [], target: Target? = nil, hosts: [RunPlan.Host] = [], hostCount: UInt32 = 0, needs: [String] = [], runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, forEach: String = "", needsApproval: Bool = false, jobMissing: Bool = false, condition: String = "") {
+    public init(path: String = "", job: String = "", jobVersion: UInt64 = 0, command: String = "", handler: String = "", module: String = "", bundle: String = "", user: String = "", placement: [String] = [], target: Target? = nil, hosts: [RunPlan.Host] = [], hostCount: UInt32 = 0, needs: [String] = [], runsOnFailure: Bool = false, runsAlways: Bool = false, allowFailure: Bool = false, forEach: String = "", needsApproval: Bool = false, jobMissing: Bool = false, condition: String = "", omittedHosts: [OmittedHosts] = []) {
       self.path = path
       self.job = job
       self.jobVersion = jobVersion
@@ -2184,6 +2255,7 @@ public struct RunPlan: WireMessage {
       self.needsApproval = needsApproval
       self.jobMissing = jobMissing
       self.condition = condition
+      self.omittedHosts = omittedHosts
     }
 
     public init() {}
@@ -2240,8 +2312,10 @@ public struct RunCommandRequest: WireMessage {
   public var validateOnly: Bool = false
   /// The edition whose defaults the command uses: 2027, or 0 for none.
   public var edition: UInt32 = 0
+  /// If true, the command reboots its host, and succeeds when the host is back with a new boot ID.
+  public var expectReboot: Bool = false
 
-  public init(command: String = "", placement: Placement? = nil, target: Target? = nil, user: String = "", directory: String = "", environment: [Label] = [], timeout: TimeSpan? = nil, queue: String = "", priority: UInt32 = 0, labels: [Label] = [], validateOnly: Bool = false, edition: UInt32 = 0) {
+  public init(command: String = "", placement: Placement? = nil, target: Target? = nil, user: String = "", directory: String = "", environment: [Label] = [], timeout: TimeSpan? = nil, queue: String = "", priority: UInt32 = 0, labels: [Label] = [], validateOnly: Bool = false, edition: UInt32 = 0, expectReboot: Bool = false) {
     self.command = command
     self.placement = placement
     self.target = target
@@ -2254,6 +2328,7 @@ public struct RunCommandRequest: WireMessage {
     self.labels = labels
     self.validateOnly = validateOnly
     self.edition = edition
+    self.expectReboot = expectReboot
   }
 
   public init() {}
@@ -2508,6 +2583,10 @@ extension Execution: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_lost_hosts > 0 {
       self.lostHosts = try unsafe Reading.texts(c.pointee.n_lost_hosts, c.pointee.lost_hosts, "lost_hosts")
     }
+    if unsafe c.pointee.n_omitted_hosts > 0 {
+      self.omittedHosts = try unsafe Reading.messages(c.pointee.n_omitted_hosts, c.pointee.omitted_hosts, "omitted_hosts")
+    }
+    self.awaitingReboot = unsafe c.pointee.awaiting_reboot != 0
     if unsafe c.pointee.stop_error.len > 0 { self.stopError = try unsafe Reading.text(c.pointee.stop_error, "stop_error") }
     if unsafe c.pointee.report_error.len > 0 { self.reportError = try unsafe Reading.text(c.pointee.report_error, "report_error") }
     if unsafe c.pointee.n_parameters > 0 {
@@ -2717,6 +2796,11 @@ extension Execution: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_lost_hosts = lostHosts.count
       unsafe c.pointee.lost_hosts = Writing.all(lostHosts)
     }
+    if !omittedHosts.isEmpty {
+      unsafe c.pointee.n_omitted_hosts = omittedHosts.count
+      unsafe c.pointee.omitted_hosts = Writing.messages(omittedHosts)
+    }
+    unsafe c.pointee.awaiting_reboot = awaitingReboot ? 1 : 0
     if !stopError.isEmpty {
       unsafe c.pointee.stop_error = Writing.bytes(stopError)
     }
@@ -2810,6 +2894,8 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("run", run)
     writer.field("runHost", runHost)
     writer.field("lostHosts", lostHosts)
+    writer.field("omittedHosts", omittedHosts)
+    writer.field("awaitingReboot", awaitingReboot)
     writer.field("stopError", stopError)
     writer.field("reportError", reportError)
     writer.field("parameters", labels: parameters)
@@ -2817,10 +2903,58 @@ extension Execution: @unsafe ProtobufCBacked {
   }
 }
 
+extension OmittedHosts: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__OmittedHosts
+  public static var typeName: String { "carillon.v1.OmittedHosts" }
+  public static var rules: MessageRules { MessageRules(84) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__omitted_hosts()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.reason = OmittedHosts.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
+    if unsafe c.pointee.n_hosts > 0 {
+      self.hosts = try unsafe Reading.texts(c.pointee.n_hosts, c.pointee.hosts, "hosts")
+    }
+    self.hostCount = unsafe c.pointee.host_count
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__omitted_hosts__init(c)
+    unsafe c.pointee.reason = .init(rawValue: .init(truncatingIfNeeded: reason.rawValue))
+    if !hosts.isEmpty {
+      unsafe c.pointee.n_hosts = hosts.count
+      unsafe c.pointee.hosts = Writing.all(hosts)
+    }
+    unsafe c.pointee.host_count = hostCount
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("reason", reason)
+    writer.field("hosts", hosts)
+    writer.field("hostCount", hostCount)
+    writer.endObject()
+  }
+}
+
 extension FailedPart: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FailedPart
   public static var typeName: String { "carillon.v1.FailedPart" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__failed_part()
   }
@@ -2882,7 +3016,7 @@ extension FailedPart: @unsafe ProtobufCBacked {
 extension Waiting: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -2948,7 +3082,7 @@ extension Waiting: @unsafe ProtobufCBacked {
 extension Attempt: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -3085,7 +3219,7 @@ extension Attempt: @unsafe ProtobufCBacked {
 extension DueTime: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -3170,7 +3304,7 @@ extension DueTime: @unsafe ProtobufCBacked {
 extension ExecutionProgress: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -3217,7 +3351,7 @@ extension ExecutionProgress: @unsafe ProtobufCBacked {
 extension ApprovalState: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -3291,7 +3425,7 @@ extension ApprovalState: @unsafe ProtobufCBacked {
 extension EnqueueRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -3471,7 +3605,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
 extension EnqueueResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -3533,7 +3667,7 @@ extension EnqueueResponse: @unsafe ProtobufCBacked {
 extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -3576,7 +3710,7 @@ extension EnqueueBatchRequest: @unsafe ProtobufCBacked {
 extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -3619,7 +3753,7 @@ extension EnqueueBatchResponse: @unsafe ProtobufCBacked {
 extension GetExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -3664,7 +3798,7 @@ extension GetExecutionRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -3743,7 +3877,7 @@ extension ListExecutionsRequest: @unsafe ProtobufCBacked {
 extension ListExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -3805,7 +3939,7 @@ extension ListExecutionsResponse: @unsafe ProtobufCBacked {
 extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -3844,7 +3978,7 @@ extension AwaitExecutionRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -3896,7 +4030,7 @@ extension CancelExecutionRequest: @unsafe ProtobufCBacked {
 extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AbandonExecutionRequest
   public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
   }
@@ -3949,7 +4083,7 @@ extension AbandonExecutionRequest: @unsafe ProtobufCBacked {
 extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -3991,7 +4125,7 @@ extension DeleteExecutionRequest: @unsafe ProtobufCBacked {
 extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -4077,7 +4211,7 @@ extension RequeueExecutionsRequest: @unsafe ProtobufCBacked {
 extension RequeuePlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan
   public static var typeName: String { "carillon.v1.RequeuePlan" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan()
   }
@@ -4135,7 +4269,7 @@ extension RequeuePlan: @unsafe ProtobufCBacked {
 extension RequeuePlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeuePlan__Part
   public static var typeName: String { "carillon.v1.RequeuePlan.Part" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_plan__part()
   }
@@ -4196,7 +4330,7 @@ extension RequeuePlan.Part: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -4256,7 +4390,7 @@ extension RequeueExecutionsResponse: @unsafe ProtobufCBacked {
 extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -4325,7 +4459,7 @@ extension RequeueExecutionsResponse.Item: @unsafe ProtobufCBacked {
 extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -4369,7 +4503,7 @@ extension DiscardExecutionsRequest: @unsafe ProtobufCBacked {
 extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -4423,7 +4557,7 @@ extension CancelExecutionsRequest: @unsafe ProtobufCBacked {
 extension LogLine: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -4489,7 +4623,7 @@ extension LogLine: @unsafe ProtobufCBacked {
 extension ListLogsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -4548,7 +4682,7 @@ extension ListLogsRequest: @unsafe ProtobufCBacked {
 extension ListLogsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -4614,7 +4748,7 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -4667,7 +4801,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -4749,7 +4883,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -4793,7 +4927,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -4835,7 +4969,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -4889,7 +5023,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -4939,7 +5073,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -5061,7 +5195,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -5108,7 +5242,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(119) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -5160,7 +5294,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(120) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -5204,7 +5338,7 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetRunPlanRequest
   public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
-  public static var rules: MessageRules { MessageRules(121) }
+  public static var rules: MessageRules { MessageRules(122) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
   }
@@ -5243,7 +5377,7 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
 extension PreviewRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewRunRequest
   public static var typeName: String { "carillon.v1.PreviewRunRequest" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(123) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
@@ -5292,7 +5426,7 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
 extension RunPlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan
   public static var typeName: String { "carillon.v1.RunPlan" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(124) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan()
   }
@@ -5361,7 +5495,7 @@ extension RunPlan: @unsafe ProtobufCBacked {
 extension RunPlan.Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Host
   public static var typeName: String { "carillon.v1.RunPlan.Host" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
   }
@@ -5409,7 +5543,7 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
 extension RunPlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Part
   public static var typeName: String { "carillon.v1.RunPlan.Part" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
   }
@@ -5455,6 +5589,9 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     self.needsApproval = unsafe c.pointee.needs_approval != 0
     self.jobMissing = unsafe c.pointee.job_missing != 0
     if unsafe c.pointee.condition.len > 0 { self.condition = try unsafe Reading.text(c.pointee.condition, "condition") }
+    if unsafe c.pointee.n_omitted_hosts > 0 {
+      self.omittedHosts = try unsafe Reading.messages(c.pointee.n_omitted_hosts, c.pointee.omitted_hosts, "omitted_hosts")
+    }
   }
 
   @inline(never)
@@ -5509,6 +5646,10 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     if !condition.isEmpty {
       unsafe c.pointee.condition = Writing.bytes(condition)
     }
+    if !omittedHosts.isEmpty {
+      unsafe c.pointee.n_omitted_hosts = omittedHosts.count
+      unsafe c.pointee.omitted_hosts = Writing.messages(omittedHosts)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -5533,6 +5674,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
     writer.field("needsApproval", needsApproval)
     writer.field("jobMissing", jobMissing)
     writer.field("condition", condition)
+    writer.field("omittedHosts", omittedHosts)
     writer.endObject()
   }
 }
@@ -5540,7 +5682,7 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
 extension RunCommandRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunCommandRequest
   public static var typeName: String { "carillon.v1.RunCommandRequest" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_command_request()
   }
@@ -5578,6 +5720,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
     }
     self.validateOnly = unsafe c.pointee.validate_only != 0
     self.edition = unsafe c.pointee.edition
+    self.expectReboot = unsafe c.pointee.expect_reboot != 0
   }
 
   @inline(never)
@@ -5623,6 +5766,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.edition = edition
+    unsafe c.pointee.expect_reboot = expectReboot ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -5639,6 +5783,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
     writer.field("labels", labels: labels)
     writer.field("validateOnly", validateOnly)
     writer.field("edition", edition)
+    writer.field("expectReboot", expectReboot)
     writer.endObject()
   }
 }
@@ -5646,7 +5791,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionChangesRequest
   public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
   }
@@ -5685,7 +5830,7 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
 extension ExecutionChanges: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges
   public static var typeName: String { "carillon.v1.ExecutionChanges" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes()
   }
@@ -5745,7 +5890,7 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
 extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges__Change
   public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
   }

@@ -176,8 +176,18 @@ public struct Host: WireMessage {
     set { connectionTestBox = newValue.map { Box($0) } }
   }
   private var connectionTestBox: Box<ConnectionTest>?
+  /// The labels and the connection of the last AddHost call. A host keeps them when it gets a worker: its
+  /// workers then have these labels besides their own, and `connection` is absent.
+  public var definition: AddHostRequest? {
+    get { definitionBox?.value }
+    set { definitionBox = newValue.map { Box($0) } }
+  }
+  private var definitionBox: Box<AddHostRequest>?
+  /// The other names of the same machine, at most 100. They share its maintenance. Only GetHost and
+  /// PreviewDrain set this field.
+  public var aliases: [String] = []
 
-  public init(name: String = "", state: Host.State = .unspecified, awayTime: Instant? = nil, awayReason: Host.AwayReason = .unspecified, workers: [String] = [], capacity: UInt32 = 0, running: UInt32 = 0, softwareVersion: String = "", bootTime: Instant? = nil, expireTime: Instant? = nil, jobs: [String] = [], maintenance: Pause? = nil, drained: Bool = false, work: [Host.Work] = [], createTime: Instant? = nil, labels: [Label] = [], connection: HostConnection? = nil, connectionTest: ConnectionTest? = nil) {
+  public init(name: String = "", state: Host.State = .unspecified, awayTime: Instant? = nil, awayReason: Host.AwayReason = .unspecified, workers: [String] = [], capacity: UInt32 = 0, running: UInt32 = 0, softwareVersion: String = "", bootTime: Instant? = nil, expireTime: Instant? = nil, jobs: [String] = [], maintenance: Pause? = nil, drained: Bool = false, work: [Host.Work] = [], createTime: Instant? = nil, labels: [Label] = [], connection: HostConnection? = nil, connectionTest: ConnectionTest? = nil, definition: AddHostRequest? = nil, aliases: [String] = []) {
     self.name = name
     self.state = state
     self.awayTime = awayTime
@@ -193,9 +203,11 @@ public struct Host: WireMessage {
     self.work = work
     self.createTime = createTime
     self.labels = labels
+    self.aliases = aliases
     self.maintenanceBox = maintenance.map { Box($0) }
     self.connectionBox = connection.map { Box($0) }
     self.connectionTestBox = connectionTest.map { Box($0) }
+    self.definitionBox = definition.map { Box($0) }
   }
 
   public init() {}
@@ -213,12 +225,16 @@ public struct HostConnection: WireMessage {
   /// Selects the workers that may connect to the host, like `Placement.required`. By default, every
   /// worker that offers the launcher may.
   public var workerSelector: String = ""
+  /// Up to 64 further accounts that a job or a step may choose as its `user`, or `*` for any. The launcher
+  /// `ssh` switches to them with `sudo`.
+  public var users: [String] = []
 
-  public init(launcher: String = "", options: [Label] = [], secret: String = "", workerSelector: String = "") {
+  public init(launcher: String = "", options: [Label] = [], secret: String = "", workerSelector: String = "", users: [String] = []) {
     self.launcher = launcher
     self.options = options
     self.secret = secret
     self.workerSelector = workerSelector
+    self.users = users
   }
 
   public init() {}
@@ -232,11 +248,15 @@ public struct ConnectionTest: WireMessage {
   public var endTime: Instant?
   /// Why the host cannot be used. It names the host and the cause, and is empty after a successful test.
   public var error: String = ""
+  /// The public key that the host presented in its last successful test. It identifies the machine when
+  /// another worker has to confirm that a command has stopped, and is never used to trust a connection.
+  public var hostKey: String = ""
 
-  public init(execution: String = "", endTime: Instant? = nil, error: String = "") {
+  public init(execution: String = "", endTime: Instant? = nil, error: String = "", hostKey: String = "") {
     self.execution = execution
     self.endTime = endTime
     self.error = error
+    self.hostKey = hostKey
   }
 
   public init() {}
@@ -430,7 +450,7 @@ public struct ForgetHostResponse: WireMessage {
 extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host()
   }
@@ -479,6 +499,12 @@ extension Host: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.connection_test != nil {
       self.connectionTest = try unsafe Reading.message(c.pointee.connection_test, "connection_test")
+    }
+    if unsafe c.pointee.definition != nil {
+      self.definition = try unsafe Reading.message(c.pointee.definition, "definition")
+    }
+    if unsafe c.pointee.n_aliases > 0 {
+      self.aliases = try unsafe Reading.texts(c.pointee.n_aliases, c.pointee.aliases, "aliases")
     }
   }
 
@@ -537,6 +563,13 @@ extension Host: @unsafe ProtobufCBacked {
     if let connectionTest {
       unsafe c.pointee.connection_test = Writing.message(connectionTest)
     }
+    if let definition {
+      unsafe c.pointee.definition = Writing.message(definition)
+    }
+    if !aliases.isEmpty {
+      unsafe c.pointee.n_aliases = aliases.count
+      unsafe c.pointee.aliases = Writing.all(aliases)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -559,6 +592,8 @@ extension Host: @unsafe ProtobufCBacked {
     writer.field("labels", labels: labels)
     writer.field("connection", connection)
     writer.field("connectionTest", connectionTest)
+    writer.field("definition", definition)
+    writer.field("aliases", aliases)
     writer.endObject()
   }
 }
@@ -566,7 +601,7 @@ extension Host: @unsafe ProtobufCBacked {
 extension Host.Work: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host__Work
   public static var typeName: String { "carillon.v1.Host.Work" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host__work()
   }
@@ -625,7 +660,7 @@ extension Host.Work: @unsafe ProtobufCBacked {
 extension HostConnection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HostConnection
   public static var typeName: String { "carillon.v1.HostConnection" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host_connection()
   }
@@ -649,6 +684,9 @@ extension HostConnection: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
     if unsafe c.pointee.worker_selector.len > 0 { self.workerSelector = try unsafe Reading.text(c.pointee.worker_selector, "worker_selector") }
+    if unsafe c.pointee.n_users > 0 {
+      self.users = try unsafe Reading.texts(c.pointee.n_users, c.pointee.users, "users")
+    }
   }
 
   @inline(never)
@@ -671,6 +709,10 @@ extension HostConnection: @unsafe ProtobufCBacked {
     if !workerSelector.isEmpty {
       unsafe c.pointee.worker_selector = Writing.bytes(workerSelector)
     }
+    if !users.isEmpty {
+      unsafe c.pointee.n_users = users.count
+      unsafe c.pointee.users = Writing.all(users)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -679,6 +721,7 @@ extension HostConnection: @unsafe ProtobufCBacked {
     writer.field("options", labels: options)
     writer.field("secret", secret)
     writer.field("workerSelector", workerSelector)
+    writer.field("users", users)
     writer.endObject()
   }
 }
@@ -686,7 +729,7 @@ extension HostConnection: @unsafe ProtobufCBacked {
 extension ConnectionTest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConnectionTest
   public static var typeName: String { "carillon.v1.ConnectionTest" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__connection_test()
   }
@@ -707,6 +750,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
     if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
+    if unsafe c.pointee.host_key.len > 0 { self.hostKey = try unsafe Reading.text(c.pointee.host_key, "host_key") }
   }
 
   @inline(never)
@@ -721,6 +765,9 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
+    if !hostKey.isEmpty {
+      unsafe c.pointee.host_key = Writing.bytes(hostKey)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -728,6 +775,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
     writer.field("execution", execution)
     writer.field("endTime", endTime)
     writer.field("error", error)
+    writer.field("hostKey", hostKey)
     writer.endObject()
   }
 }
@@ -735,7 +783,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
 extension AddHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostRequest
   public static var typeName: String { "carillon.v1.AddHostRequest" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_request()
   }
@@ -799,7 +847,7 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
 extension AddHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostResponse
   public static var typeName: String { "carillon.v1.AddHostResponse" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_response()
   }
@@ -846,7 +894,7 @@ extension AddHostResponse: @unsafe ProtobufCBacked {
 extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_request()
   }
@@ -893,7 +941,7 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
 extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_response()
   }
@@ -955,7 +1003,7 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
 extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_host_request()
   }
@@ -994,7 +1042,7 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
 extension DrainHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainHostRequest
   public static var typeName: String { "carillon.v1.DrainHostRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_host_request()
   }
@@ -1049,7 +1097,7 @@ extension DrainHostRequest: @unsafe ProtobufCBacked {
 extension ResumeHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeHostRequest
   public static var typeName: String { "carillon.v1.ResumeHostRequest" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_host_request()
   }
@@ -1088,7 +1136,7 @@ extension ResumeHostRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainRequest
   public static var typeName: String { "carillon.v1.PreviewDrainRequest" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_request()
   }
@@ -1132,7 +1180,7 @@ extension PreviewDrainRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainResponse
   public static var typeName: String { "carillon.v1.PreviewDrainResponse" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_response()
   }
@@ -1194,7 +1242,7 @@ extension PreviewDrainResponse: @unsafe ProtobufCBacked {
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_request()
   }
@@ -1233,7 +1281,7 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_response()
   }

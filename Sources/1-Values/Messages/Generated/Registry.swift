@@ -344,6 +344,7 @@ public enum Registry {
     NoticeIncident.self,
     NoticeSettings.self,
     NotifyPolicy.self,
+    OmittedHosts.self,
     OpenSessionRequest.self,
     OpenSessionResponse.self,
     Operation.self,

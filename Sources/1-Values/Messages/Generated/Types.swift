@@ -146,6 +146,12 @@ public struct Warning: WireMessage {
     case riskyDefault
     /// The change removes the job's edition. The subject is that edition.
     case editionRemoved
+    /// A run would leave out hosts that the job's selector matches. The subjects are the first of them.
+    case hostsOmitted
+    /// The job would behave differently on some of its hosts. The subjects are the first of them.
+    case hostsDiffer
+    /// A command may reboot its host, but the job does not expect that. The subject is the key to set.
+    case rebootNotExpected
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -201,6 +207,9 @@ public struct Warning: WireMessage {
       case 91: self = .undoneBySync
       case 100: self = .riskyDefault
       case 101: self = .editionRemoved
+      case 102: self = .hostsOmitted
+      case 103: self = .hostsDiffer
+      case 104: self = .rebootNotExpected
       default: self = .unrecognized(rawValue)
       }
     }
@@ -257,6 +266,9 @@ public struct Warning: WireMessage {
       case .undoneBySync: 91
       case .riskyDefault: 100
       case .editionRemoved: 101
+      case .hostsOmitted: 102
+      case .hostsDiffer: 103
+      case .rebootNotExpected: 104
       case .unrecognized(let value): value
       }
     }
@@ -313,11 +325,14 @@ public struct Warning: WireMessage {
       case .undoneBySync: "UNDONE_BY_SYNC"
       case .riskyDefault: "RISKY_DEFAULT"
       case .editionRemoved: "EDITION_REMOVED"
+      case .hostsOmitted: "HOSTS_OMITTED"
+      case .hostsDiffer: "HOSTS_DIFFER"
+      case .rebootNotExpected: "REBOOT_NOT_EXPECTED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected]
   }
 
   /// The kind of warning.

@@ -430,6 +430,7 @@ extension Comments {
     carillon.v1.ConnectionTest.end_time When the last test ended.
     carillon.v1.ConnectionTest.error Why the host cannot be used. It names the host and the cause, and is empty after a successful test.
     carillon.v1.ConnectionTest.execution The ID of the execution of the test that is in progress, if there is one.
+    carillon.v1.ConnectionTest.host_key The public key that the host presented in its last successful test. It identifies the machine when another worker has to confirm that a command has stopped, and is never used to trust a connection.
     carillon.v1.ConsumeRequest A message from the client on the Consume stream.
     carillon.v1.ConsumeRequest.Credit Allows the cluster to send more deliveries.
     carillon.v1.ConsumeRequest.Credit.count The number of deliveries that is added to the stream's credit.
@@ -812,6 +813,7 @@ extension Comments {
     carillon.v1.Execution.approval The state of the approval, if the job requires one.
     carillon.v1.Execution.attempt The number of attempts that have started.
     carillon.v1.Execution.attempts The execution's attempts.
+    carillon.v1.Execution.awaiting_reboot Whether the command has ended, and the attempt is waiting for its host to come back from a reboot.
     carillon.v1.Execution.bundle The hash of the bundle that contains the handler.
     carillon.v1.Execution.cancel_reason The reason that was given when the execution was cancelled.
     carillon.v1.Execution.cancelling Whether the execution has been asked to stop, but is still RUNNING or waits for its cleanup steps.
@@ -852,6 +854,7 @@ extension Comments {
     carillon.v1.Execution.max_attempts The maximum number of attempts: the first attempt plus the retries.
     carillon.v1.Execution.module The name of the job's module, if it has one.
     carillon.v1.Execution.not_before_time The time until which the execution is delayed.
+    carillon.v1.Execution.omitted_hosts The known hosts that the selector matched, but that this run on all hosts has left out.
     carillon.v1.Execution.origin What created the execution.
     carillon.v1.Execution.parameters The values of the job's parameters, as the execution receives them in its variables. Only GetExecution sets this field, and not with `omit_payload`.
     carillon.v1.Execution.parent The ID of the parent execution, if this one is a child, a step or the run on one host.
@@ -1004,9 +1007,11 @@ extension Comments {
     carillon.v1.FlowStep.command A shell command line or a script, to run instead of another job. It uses the settings of the job that defines the step, such as its user, environment, secrets and placement.
     carillon.v1.FlowStep.condition A filter of at most 1 KiB over `params.NAME`, `payload.PATH`, `results.STEP.PATH`, `outputs.STEP.NAME` and `backfill`. If it does not match when the step is ready, the step is skipped.
     carillon.v1.FlowStep.environment Environment variables for the step's command. They are added to the job's, and take precedence.
+    carillon.v1.FlowStep.expect_reboot If true, the step's command reboots its host, and the step succeeds when the host is back with a new boot ID.
     carillon.v1.FlowStep.for_each A JSON pointer to a list, which makes the step run once for each item. It begins with `/payload` for a list in the step's payload, or with `/results/STEP` for a list in the result of an earlier step. `/outputs/STEP/NAME` selects an output that is a JSON list or has one item on each line.
     carillon.v1.FlowStep.inputs Up to 64 values that the step receives under these names, as parameters or else as variables. Each comes from `outputs.STEP.NAME`, `params.NAME`, `payload.PATH`, `item` or `item.PATH`.
     carillon.v1.FlowStep.job The name of the job to run. The default is the name of the step, unless the step has a `command`.
+    carillon.v1.FlowStep.keep_background If true, the background processes of the step's command keep running after it has exited.
     carillon.v1.FlowStep.launcher The launcher that runs the step's command. It replaces the job's launcher and all its options.
     carillon.v1.FlowStep.launcher_options The options of the step's launcher. If the step uses the job's launcher, they are added to the job's options, and take precedence.
     carillon.v1.FlowStep.name The name of the step, which must be unique within the job.
@@ -1155,6 +1160,7 @@ extension Comments {
     carillon.v1.Host.Work.obstacle A human-readable reason why the work cannot end by itself, such as a pending approval.
     carillon.v1.Host.Work.start_time When the attempt or run began.
     carillon.v1.Host.Work.usual_end_time When the work ends if it takes its usual duration. It is absent if that duration is unknown.
+    carillon.v1.Host.aliases The other names of the same machine, at most 100. They share its maintenance. Only GetHost and PreviewDrain set this field.
     carillon.v1.Host.away_reason The reason why the host is away.
     carillon.v1.Host.away_time When the host went away. It is absent while the host is online.
     carillon.v1.Host.boot_time When the host last booted.
@@ -1162,6 +1168,7 @@ extension Comments {
     carillon.v1.Host.connection How workers reach the host, if it was added with AddHost. `labels` then has the labels of that call.
     carillon.v1.Host.connection_test The state of the connection's test, if the host has a connection.
     carillon.v1.Host.create_time When the host was added to the list.
+    carillon.v1.Host.definition The labels and the connection of the last AddHost call. A host keeps them when it gets a worker: its workers then have these labels besides their own, and `connection` is absent.
     carillon.v1.Host.drained Output only. If true, nothing runs on the host, and nothing starts there until its maintenance ends.
     carillon.v1.Host.expire_time When a host that is away is removed from the list automatically. It is absent if the host stays until ForgetHost is called.
     carillon.v1.Host.jobs The jobs that are placed on this host by name or label, at most 100. Only GetHost sets this field.
@@ -1177,6 +1184,7 @@ extension Comments {
     carillon.v1.HostConnection.launcher The name of the launcher, such as `ssh`. Required.
     carillon.v1.HostConnection.options The launcher's options. For `ssh`, the option `host` defaults to the name of the host.
     carillon.v1.HostConnection.secret The secret with the private key, which the launcher receives and the command does not. If the secret is limited to modules, only their jobs run on the host.
+    carillon.v1.HostConnection.users Up to 64 further accounts that a job or a step may choose as its `user`, or `*` for any. The launcher `ssh` switches to them with `sudo`.
     carillon.v1.HostConnection.worker_selector Selects the workers that may connect to the host, like `Placement.required`. By default, every worker that offers the launcher may.
     carillon.v1.HostService Reports which hosts are online or away.
     carillon.v1.HostService.AddHost Adds a host that workers reach through a launcher, or replaces its labels and connection. The cluster then tests the connection: call GetHost until `connection_test.execution` is empty.
@@ -1257,6 +1265,7 @@ extension Comments {
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.event Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part, and a trailing `**` matches one or more.	Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the manifest's event and options apply.
+    carillon.v1.Job.expect_reboot The command reboots its host. The attempt succeeds when the host is back with a new boot ID.	The attempt fails if the command does, or if the host has not booted within the attempt's timeout, or within 30 minutes if there is none. In a flow, set the field on the step that reboots.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
     carillon.v1.Job.fairness_weight The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1.
     carillon.v1.Job.filter A filter that selects the events that start the job, such as `payload.size > 10`.
@@ -1268,6 +1277,7 @@ extension Comments {
     carillon.v1.Job.indexed_labels Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload.
     carillon.v1.Job.inherit_values Give every step the run's parameters and then the outputs before it, which override them. Otherwise a parameter hides an output, and another job gets only its own parameters. Default: true in edition 2027.
     carillon.v1.Job.input The standard input of the command. Default: the payload.
+    carillon.v1.Job.interruption_uses_retry Use a retry when a launcher is interrupted from outside, for example by a restart of the container engine. Default: false in edition 2027, or if the job explicitly repeats lost attempts.
     carillon.v1.Job.isolation The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
     carillon.v1.Job.keep_background Leave background processes running after the command has exited, as cron does.	The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox.
     carillon.v1.Job.labels Labels for finding the job in lists.
@@ -1303,6 +1313,7 @@ extension Comments {
     carillon.v1.Job.schedule When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.	This field is the job's schedule named `default`. Clearing it deletes that schedule.
     carillon.v1.Job.secrets The secrets that the job receives.
     carillon.v1.Job.shell The absolute path of the shell that runs the command. Default: /bin/sh.
+    carillon.v1.Job.ssh_hosts Let a run on many hosts, or a selector that only excludes hosts, reach the SSH hosts that the job may use. Otherwise the selector must name an SSH host or one of its labels. Default: true in edition 2027.
     carillon.v1.Job.steps Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.	If the job also runs on several hosts, all of its steps run on each host.
     carillon.v1.Job.stop_on_error Stop a command of several lines at the first line that fails, like `set -e`. Default: true in edition 2027.
     carillon.v1.Job.strict_outputs Fail a step if it would receive two unordered outputs of one name, or uses an output or a part of a result that was not written. Default: true in edition 2027.
@@ -1931,6 +1942,10 @@ extension Comments {
     carillon.v1.NotifyPolicy.stopped_for Notify when the job has been paused, disabled or frozen this long without an end time. Default: 7d.	The job is then stale, and NO_SUCCESS is sent.
     carillon.v1.NotifyPolicy.success_within Notify when the last successful run is older than this. Default: never.	The job is then stale, and NO_SUCCESS is sent.
     carillon.v1.NotifyPolicy.to Email addresses and channels to notify when the job is unhealthy.
+    carillon.v1.OmittedHosts Hosts that a run on all hosts leaves out for the same reason, although its selector matches them.
+    carillon.v1.OmittedHosts.host_count The number of hosts.
+    carillon.v1.OmittedHosts.hosts The names of the first 100 hosts, in order.
+    carillon.v1.OmittedHosts.reason Why the hosts are left out.
     carillon.v1.OpenSessionRequest.hello The description of the worker.
     carillon.v1.OpenSessionResponse.welcome The session.
     carillon.v1.Operation A bulk action on many executions, scheduled runs or events. It first counts the matching items and then processes them in steps, and it survives a change of leader.
@@ -2278,6 +2293,7 @@ extension Comments {
     carillon.v1.RunCommandRequest.directory The absolute path of the working directory. The default is the user's home.
     carillon.v1.RunCommandRequest.edition The edition whose defaults the command uses: 2027, or 0 for none.
     carillon.v1.RunCommandRequest.environment Environment variables for the command.
+    carillon.v1.RunCommandRequest.expect_reboot If true, the command reboots its host, and succeeds when the host is back with a new boot ID.
     carillon.v1.RunCommandRequest.labels Labels for finding the execution in lists.
     carillon.v1.RunCommandRequest.placement The workers that may run the command.
     carillon.v1.RunCommandRequest.priority The priority, from 1 (highest) to 9 (lowest). The default is 5.
@@ -2307,6 +2323,7 @@ extension Comments {
     carillon.v1.RunPlan.Part.module The name of the job's module, if it has one.
     carillon.v1.RunPlan.Part.needs The names of the steps that this step needs.
     carillon.v1.RunPlan.Part.needs_approval Whether the part needs an approval of its own.
+    carillon.v1.RunPlan.Part.omitted_hosts The known hosts that the selector matches, but that a part on all hosts would leave out.
     carillon.v1.RunPlan.Part.path The names of the steps that lead to the part, joined by slashes. It is empty for the run itself.
     carillon.v1.RunPlan.Part.placement The label selectors that a worker must all match.
     carillon.v1.RunPlan.Part.runs_always Whether the part is a step that runs whatever the outcome of the steps before it.

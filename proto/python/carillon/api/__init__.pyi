@@ -102,6 +102,9 @@ class Warning(_Message):
     UNDONE_BY_SYNC: _b.int
     RISKY_DEFAULT: _b.int
     EDITION_REMOVED: _b.int
+    HOSTS_OMITTED: _b.int
+    HOSTS_DIFFER: _b.int
+    REBOOT_NOT_EXPECTED: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -1203,6 +1206,8 @@ class Execution(_Message):
     run: _b.str
     run_host: _b.str
     lost_hosts: _containers.RepeatedScalarFieldContainer[_b.str]
+    omitted_hosts: _containers.RepeatedCompositeFieldContainer[_api.OmittedHosts]
+    awaiting_reboot: _b.bool
     stop_error: _b.str
     report_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
@@ -1279,9 +1284,25 @@ class Execution(_Message):
         run: _b.str | None = ...,
         run_host: _b.str | None = ...,
         lost_hosts: _t.Iterable[_b.str] | None = ...,
+        omitted_hosts: _t.Iterable[_api.OmittedHosts | _b.dict[_b.str, _t.Any]] | None = ...,
+        awaiting_reboot: _b.bool | None = ...,
         stop_error: _b.str | None = ...,
         report_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
+    ) -> None: ...
+class OmittedHosts(_Message):
+    Reason: _Enum
+    REASON_UNSPECIFIED: _b.int
+    ABSENT: _b.int
+    SSH_HOST: _b.int
+    UNSUITABLE: _b.int
+    reason: _b.int
+    hosts: _containers.RepeatedScalarFieldContainer[_b.str]
+    host_count: _b.int
+    def __init__(_self, *,
+        reason: _b.int | _b.str | None = ...,
+        hosts: _t.Iterable[_b.str] | None = ...,
+        host_count: _b.int | None = ...,
     ) -> None: ...
 class FailedPart(_Message):
     path: _b.str
@@ -1963,6 +1984,7 @@ class RunPlan(_Message):
         needs_approval: _b.bool
         job_missing: _b.bool
         condition: _b.str
+        omitted_hosts: _containers.RepeatedCompositeFieldContainer[_api.OmittedHosts]
         def __init__(_self, *,
             path: _b.str | None = ...,
             job: _b.str | None = ...,
@@ -1984,6 +2006,7 @@ class RunPlan(_Message):
             needs_approval: _b.bool | None = ...,
             job_missing: _b.bool | None = ...,
             condition: _b.str | None = ...,
+            omitted_hosts: _t.Iterable[_api.OmittedHosts | _b.dict[_b.str, _t.Any]] | None = ...,
         ) -> None: ...
     parts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Part]
     truncated: _b.bool
@@ -2012,6 +2035,7 @@ class RunCommandRequest(_Message):
     labels: _t.MutableMapping[_b.str, _b.str]
     validate_only: _b.bool
     edition: _b.int
+    expect_reboot: _b.bool
     def __init__(_self, *,
         command: _b.str | None = ...,
         placement: _api.Placement | _b.dict[_b.str, _t.Any] | None = ...,
@@ -2025,6 +2049,7 @@ class RunCommandRequest(_Message):
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
         validate_only: _b.bool | None = ...,
         edition: _b.int | None = ...,
+        expect_reboot: _b.bool | None = ...,
     ) -> None: ...
 class GetExecutionChangesRequest(_Message):
     execution: _b.str
@@ -4897,6 +4922,8 @@ class Host(_Message):
     labels: _t.MutableMapping[_b.str, _b.str]
     connection: _api.HostConnection
     connection_test: _api.ConnectionTest
+    definition: _api.AddHostRequest
+    aliases: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         name: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -4916,26 +4943,32 @@ class Host(_Message):
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
         connection: _api.HostConnection | _b.dict[_b.str, _t.Any] | None = ...,
         connection_test: _api.ConnectionTest | _b.dict[_b.str, _t.Any] | None = ...,
+        definition: _api.AddHostRequest | _b.dict[_b.str, _t.Any] | None = ...,
+        aliases: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class HostConnection(_Message):
     launcher: _b.str
     options: _t.MutableMapping[_b.str, _b.str]
     secret: _b.str
     worker_selector: _b.str
+    users: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         launcher: _b.str | None = ...,
         options: _t.Mapping[_b.str, _b.str] | None = ...,
         secret: _b.str | None = ...,
         worker_selector: _b.str | None = ...,
+        users: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class ConnectionTest(_Message):
     execution: _b.str
     end_time: _timestamp.Timestamp
     error: _b.str
+    host_key: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         end_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         error: _b.str | None = ...,
+        host_key: _b.str | None = ...,
     ) -> None: ...
 class AddHostRequest(_Message):
     host: _b.str
@@ -5098,6 +5131,9 @@ class Job(_Message):
     strict_outputs: _b.bool
     repeat_on_change: _b.bool
     cleanup_scope: _b.int
+    ssh_hosts: _b.bool
+    expect_reboot: _b.bool
+    interruption_uses_retry: _b.bool
     event: _b.str
     filter: _b.str
     coalesce: _b.bool
@@ -5182,6 +5218,9 @@ class Job(_Message):
         strict_outputs: _b.bool | None = ...,
         repeat_on_change: _b.bool | None = ...,
         cleanup_scope: _b.int | _b.str | None = ...,
+        ssh_hosts: _b.bool | None = ...,
+        expect_reboot: _b.bool | None = ...,
+        interruption_uses_retry: _b.bool | None = ...,
         event: _b.str | None = ...,
         filter: _b.str | None = ...,
         coalesce: _b.bool | None = ...,
@@ -5242,6 +5281,8 @@ class FlowStep(_Message):
     retry_scope: _b.int
     undoes_all: _b.bool
     inputs: _t.MutableMapping[_b.str, _b.str]
+    expect_reboot: _b.bool
+    keep_background: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         job: _b.str | None = ...,
@@ -5270,6 +5311,8 @@ class FlowStep(_Message):
         retry_scope: _b.int | _b.str | None = ...,
         undoes_all: _b.bool | None = ...,
         inputs: _t.Mapping[_b.str, _b.str] | None = ...,
+        expect_reboot: _b.bool | None = ...,
+        keep_background: _b.bool | None = ...,
     ) -> None: ...
 class JobRevision(_Message):
     Cause: _Enum

@@ -66,6 +66,9 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "strict_outputs": "bool | None",
     "repeat_on_change": "bool | None",
     "cleanup_scope": "int | str | None",
+    "ssh_hosts": "bool | None",
+    "expect_reboot": "bool | None",
+    "interruption_uses_retry": "bool | None",
     "event": "str | None",
     "filter": "str | None",
     "coalesce": "bool | None",
@@ -296,6 +299,8 @@ FlowStepFields = _t.TypedDict("FlowStepFields", {
     "retry_scope": "int | str | None",
     "undoes_all": "bool | None",
     "inputs": "_t.Mapping[str, str] | None",
+    "expect_reboot": "bool | None",
+    "keep_background": "bool | None",
 }, total=False)
 IntervalFields = _t.TypedDict("IntervalFields", {
     "every": "int | None",

@@ -25,6 +25,12 @@ void   carillon__v1__execution__init
   static const Carillon__V1__Execution init_value = CARILLON__V1__EXECUTION__INIT;
   *message = init_value;
 }
+void   carillon__v1__omitted_hosts__init
+                     (Carillon__V1__OmittedHosts         *message)
+{
+  static const Carillon__V1__OmittedHosts init_value = CARILLON__V1__OMITTED_HOSTS__INIT;
+  *message = init_value;
+}
 void   carillon__v1__failed_part__init
                      (Carillon__V1__FailedPart         *message)
 {
@@ -549,7 +555,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[78] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[80] =
 {
   {
     "id",
@@ -1476,6 +1482,30 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "omitted_hosts",
+    103,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Execution, n_omitted_hosts),
+    offsetof(Carillon__V1__Execution, omitted_hosts),
+    &carillon__v1__omitted_hosts__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "awaiting_reboot",
+    104,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, awaiting_reboot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "report_error",
     140,
     PROTOBUF_C_LABEL_NONE,
@@ -1492,6 +1522,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
   6,   /* field[6] = attempt */
   24,   /* field[24] = attempts */
+  78,   /* field[78] = awaiting_reboot */
   31,   /* field[31] = bundle */
   63,   /* field[63] = cancel_reason */
   14,   /* field[14] = cancelling */
@@ -1532,6 +1563,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   7,   /* field[7] = max_attempts */
   33,   /* field[33] = module */
   48,   /* field[48] = not_before_time */
+  77,   /* field[77] = omitted_hosts */
   34,   /* field[34] = origin */
   72,   /* field[72] = parameters */
   36,   /* field[36] = parent */
@@ -1543,7 +1575,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   45,   /* field[45] = progress */
   4,   /* field[4] = queue */
   56,   /* field[56] = redacted */
-  77,   /* field[77] = report_error */
+  79,   /* field[79] = report_error */
   41,   /* field[41] = requeued_as */
   40,   /* field[40] = requeued_from */
   10,   /* field[10] = result */
@@ -1576,8 +1608,8 @@ static const ProtobufCIntRange carillon__v1__execution__number_ranges[7 + 1] =
   { 85, 72 },
   { 89, 73 },
   { 100, 74 },
-  { 140, 77 },
-  { 0, 78 }
+  { 140, 79 },
+  { 0, 80 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1587,11 +1619,107 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  78,
+  80,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   7,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__omitted_hosts__reason__enum_values_by_number[4] =
+{
+  { "REASON_UNSPECIFIED", "CARILLON__V1__OMITTED_HOSTS__REASON__REASON_UNSPECIFIED", 0 },
+  { "ABSENT", "CARILLON__V1__OMITTED_HOSTS__REASON__ABSENT", 1 },
+  { "SSH_HOST", "CARILLON__V1__OMITTED_HOSTS__REASON__SSH_HOST", 2 },
+  { "UNSUITABLE", "CARILLON__V1__OMITTED_HOSTS__REASON__UNSUITABLE", 3 },
+};
+static const ProtobufCIntRange carillon__v1__omitted_hosts__reason__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__omitted_hosts__reason__enum_values_by_name[4] =
+{
+  { "ABSENT", 1 },
+  { "REASON_UNSPECIFIED", 0 },
+  { "SSH_HOST", 2 },
+  { "UNSUITABLE", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__omitted_hosts__reason__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.OmittedHosts.Reason",
+  "Reason",
+  "Carillon__V1__OmittedHosts__Reason",
+  "carillon.v1",
+  4,
+  carillon__v1__omitted_hosts__reason__enum_values_by_number,
+  4,
+  carillon__v1__omitted_hosts__reason__enum_values_by_name,
+  1,
+  carillon__v1__omitted_hosts__reason__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__omitted_hosts__field_descriptors[3] =
+{
+  {
+    "reason",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__OmittedHosts, reason),
+    &carillon__v1__omitted_hosts__reason__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "hosts",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__OmittedHosts, n_hosts),
+    offsetof(Carillon__V1__OmittedHosts, hosts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host_count",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__OmittedHosts, host_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__omitted_hosts__field_indices_by_name[] = {
+  2,   /* field[2] = host_count */
+  1,   /* field[1] = hosts */
+  0,   /* field[0] = reason */
+};
+static const ProtobufCIntRange carillon__v1__omitted_hosts__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__omitted_hosts__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.OmittedHosts",
+  "OmittedHosts",
+  "Carillon__V1__OmittedHosts",
+  "carillon.v1",
+  sizeof(Carillon__V1__OmittedHosts),
+  3,
+  carillon__v1__omitted_hosts__field_descriptors,
+  carillon__v1__omitted_hosts__field_indices_by_name,
+  1,  carillon__v1__omitted_hosts__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__omitted_hosts__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__failed_part__field_descriptors[6] =
@@ -6137,7 +6265,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__host__descriptor =
   (ProtobufCMessageInit) carillon__v1__run_plan__host__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descriptors[20] =
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descriptors[21] =
 {
   {
     "path",
@@ -6379,6 +6507,18 @@ static const ProtobufCFieldDescriptor carillon__v1__run_plan__part__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "omitted_hosts",
+    31,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan__Part, n_omitted_hosts),
+    offsetof(Carillon__V1__RunPlan__Part, omitted_hosts),
+    &carillon__v1__omitted_hosts__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__run_plan__part__field_indices_by_name[] = {
   15,   /* field[15] = allow_failure */
@@ -6395,6 +6535,7 @@ static const unsigned carillon__v1__run_plan__part__field_indices_by_name[] = {
   5,   /* field[5] = module */
   12,   /* field[12] = needs */
   17,   /* field[17] = needs_approval */
+  20,   /* field[20] = omitted_hosts */
   0,   /* field[0] = path */
   8,   /* field[8] = placement */
   14,   /* field[14] = runs_always */
@@ -6406,7 +6547,7 @@ static const ProtobufCIntRange carillon__v1__run_plan__part__number_ranges[2 + 1
 {
   { 1, 0 },
   { 30, 19 },
-  { 0, 20 }
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
 {
@@ -6416,7 +6557,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
   "Carillon__V1__RunPlan__Part",
   "carillon.v1",
   sizeof(Carillon__V1__RunPlan__Part),
-  20,
+  21,
   carillon__v1__run_plan__part__field_descriptors,
   carillon__v1__run_plan__part__field_indices_by_name,
   2,  carillon__v1__run_plan__part__number_ranges,
@@ -6628,7 +6769,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_command_request__labels_entry
   (ProtobufCMessageInit) carillon__v1__run_command_request__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_descriptors[13] =
 {
   {
     "command",
@@ -6774,12 +6915,25 @@ static const ProtobufCFieldDescriptor carillon__v1__run_command_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "expect_reboot",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunCommandRequest, expect_reboot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__run_command_request__field_indices_by_name[] = {
   0,   /* field[0] = command */
   4,   /* field[4] = directory */
   11,   /* field[11] = edition */
   5,   /* field[5] = environment */
+  12,   /* field[12] = expect_reboot */
   9,   /* field[9] = labels */
   1,   /* field[1] = placement */
   8,   /* field[8] = priority */
@@ -6792,7 +6946,7 @@ static const unsigned carillon__v1__run_command_request__field_indices_by_name[]
 static const ProtobufCIntRange carillon__v1__run_command_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor =
 {
@@ -6802,7 +6956,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor =
   "Carillon__V1__RunCommandRequest",
   "carillon.v1",
   sizeof(Carillon__V1__RunCommandRequest),
-  12,
+  13,
   carillon__v1__run_command_request__field_descriptors,
   carillon__v1__run_command_request__field_indices_by_name,
   1,  carillon__v1__run_command_request__number_ranges,

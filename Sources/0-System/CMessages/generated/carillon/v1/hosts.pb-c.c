@@ -322,7 +322,7 @@ const ProtobufCEnumDescriptor carillon__v1__host__away_reason__descriptor =
   carillon__v1__host__away_reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[18] =
+static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[20] =
 {
   {
     "name",
@@ -540,8 +540,33 @@ static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[18] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "definition",
+    32,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, definition),
+    &carillon__v1__add_host_request__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "aliases",
+    33,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Host, n_aliases),
+    offsetof(Carillon__V1__Host, aliases),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__host__field_indices_by_name[] = {
+  19,   /* field[19] = aliases */
   3,   /* field[3] = away_reason */
   2,   /* field[2] = away_time */
   8,   /* field[8] = boot_time */
@@ -549,6 +574,7 @@ static const unsigned carillon__v1__host__field_indices_by_name[] = {
   16,   /* field[16] = connection */
   17,   /* field[17] = connection_test */
   11,   /* field[11] = create_time */
+  18,   /* field[18] = definition */
   14,   /* field[14] = drained */
   9,   /* field[9] = expire_time */
   10,   /* field[10] = jobs */
@@ -569,7 +595,7 @@ static const ProtobufCIntRange carillon__v1__host__number_ranges[6 + 1] =
   { 18, 12 },
   { 20, 13 },
   { 30, 16 },
-  { 0, 18 }
+  { 0, 20 }
 };
 const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
 {
@@ -579,7 +605,7 @@ const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
   "Carillon__V1__Host",
   "carillon.v1",
   sizeof(Carillon__V1__Host),
-  18,
+  20,
   carillon__v1__host__field_descriptors,
   carillon__v1__host__field_indices_by_name,
   6,  carillon__v1__host__number_ranges,
@@ -637,7 +663,7 @@ const ProtobufCMessageDescriptor carillon__v1__host_connection__options_entry__d
   (ProtobufCMessageInit) carillon__v1__host_connection__options_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__host_connection__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__host_connection__field_descriptors[5] =
 {
   {
     "launcher",
@@ -687,17 +713,30 @@ static const ProtobufCFieldDescriptor carillon__v1__host_connection__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "users",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__HostConnection, n_users),
+    offsetof(Carillon__V1__HostConnection, users),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__host_connection__field_indices_by_name[] = {
   0,   /* field[0] = launcher */
   1,   /* field[1] = options */
   2,   /* field[2] = secret */
+  4,   /* field[4] = users */
   3,   /* field[3] = worker_selector */
 };
 static const ProtobufCIntRange carillon__v1__host_connection__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__host_connection__descriptor =
 {
@@ -707,14 +746,14 @@ const ProtobufCMessageDescriptor carillon__v1__host_connection__descriptor =
   "Carillon__V1__HostConnection",
   "carillon.v1",
   sizeof(Carillon__V1__HostConnection),
-  4,
+  5,
   carillon__v1__host_connection__field_descriptors,
   carillon__v1__host_connection__field_indices_by_name,
   1,  carillon__v1__host_connection__number_ranges,
   (ProtobufCMessageInit) carillon__v1__host_connection__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__connection_test__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__connection_test__field_descriptors[4] =
 {
   {
     "execution",
@@ -752,16 +791,29 @@ static const ProtobufCFieldDescriptor carillon__v1__connection_test__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "host_key",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ConnectionTest, host_key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__connection_test__field_indices_by_name[] = {
   1,   /* field[1] = end_time */
   2,   /* field[2] = error */
   0,   /* field[0] = execution */
+  3,   /* field[3] = host_key */
 };
 static const ProtobufCIntRange carillon__v1__connection_test__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__connection_test__descriptor =
 {
@@ -771,7 +823,7 @@ const ProtobufCMessageDescriptor carillon__v1__connection_test__descriptor =
   "Carillon__V1__ConnectionTest",
   "carillon.v1",
   sizeof(Carillon__V1__ConnectionTest),
-  3,
+  4,
   carillon__v1__connection_test__field_descriptors,
   carillon__v1__connection_test__field_indices_by_name,
   1,  carillon__v1__connection_test__number_ranges,

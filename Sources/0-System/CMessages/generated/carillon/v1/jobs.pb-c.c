@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[83] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[86] =
 {
   {
     "name",
@@ -1345,6 +1345,42 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[83] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "ssh_hosts",
+    87,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, ssh_hosts_presence_case),
+    offsetof(Carillon__V1__Job, ssh_hosts),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expect_reboot",
+    88,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, expect_reboot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "interruption_uses_retry",
+    89,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, interruption_uses_retry_presence_case),
+    offsetof(Carillon__V1__Job, interruption_uses_retry),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "event",
     90,
     PROTOBUF_C_LABEL_NONE,
@@ -1411,7 +1447,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   43,   /* field[43] = bundle */
   32,   /* field[32] = child_policy */
   77,   /* field[77] = cleanup_scope */
-  80,   /* field[80] = coalesce */
+  83,   /* field[83] = coalesce */
   34,   /* field[34] = command */
   12,   /* field[12] = concurrency */
   9,   /* field[9] = config */
@@ -1425,18 +1461,20 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   71,   /* field[71] = edition */
   5,   /* field[5] = enabled */
   37,   /* field[37] = environment */
-  78,   /* field[78] = event */
+  81,   /* field[81] = event */
+  79,   /* field[79] = expect_reboot */
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
-  79,   /* field[79] = filter */
+  82,   /* field[82] = filter */
   4,   /* field[4] = handler */
   63,   /* field[63] = health */
   1,   /* field[1] = id */
   64,   /* field[64] = import_record */
-  82,   /* field[82] = include_parts */
+  85,   /* field[85] = include_parts */
   33,   /* field[33] = indexed_labels */
   74,   /* field[74] = inherit_values */
   36,   /* field[36] = input */
+  80,   /* field[80] = interruption_uses_retry */
   56,   /* field[56] = isolation */
   61,   /* field[61] = keep_background */
   17,   /* field[17] = labels */
@@ -1462,7 +1500,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   8,   /* field[8] = priority */
   7,   /* field[7] = queue */
   19,   /* field[19] = rate */
-  81,   /* field[81] = reenter */
+  84,   /* field[84] = reenter */
   76,   /* field[76] = repeat_on_change */
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
@@ -1472,6 +1510,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   13,   /* field[13] = schedule */
   27,   /* field[27] = secrets */
   35,   /* field[35] = shell */
+  78,   /* field[78] = ssh_hosts */
   60,   /* field[60] = steps */
   72,   /* field[72] = stop_on_error */
   75,   /* field[75] = strict_outputs */
@@ -1490,13 +1529,12 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
   { 80, 71 },
-  { 90, 78 },
-  { 0, 83 }
+  { 0, 86 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1506,10 +1544,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  83,
+  86,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  4,  carillon__v1__job__number_ranges,
+  3,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1728,7 +1766,7 @@ const ProtobufCEnumDescriptor carillon__v1__flow_step__retry_scope__descriptor =
   carillon__v1__flow_step__retry_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[27] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[29] =
 {
   {
     "name",
@@ -2054,15 +2092,41 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "expect_reboot",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, expect_reboot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keep_background",
+    29,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, keep_background),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
   6,   /* field[6] = allow_failure */
   4,   /* field[4] = command */
   14,   /* field[14] = condition */
   17,   /* field[17] = environment */
+  27,   /* field[27] = expect_reboot */
   7,   /* field[7] = for_each */
   26,   /* field[26] = inputs */
   1,   /* field[1] = job */
+  28,   /* field[28] = keep_background */
   18,   /* field[18] = launcher */
   19,   /* field[19] = launcher_options */
   0,   /* field[0] = name */
@@ -2087,7 +2151,7 @@ static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 27 }
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
 {
@@ -2097,7 +2161,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
   "Carillon__V1__FlowStep",
   "carillon.v1",
   sizeof(Carillon__V1__FlowStep),
-  27,
+  29,
   carillon__v1__flow_step__field_descriptors,
   carillon__v1__flow_step__field_indices_by_name,
   1,  carillon__v1__flow_step__number_ranges,

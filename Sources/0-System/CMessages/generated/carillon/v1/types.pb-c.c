@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[50] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[53] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -335,11 +335,14 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "UNDONE_BY_SYNC", "CARILLON__V1__WARNING__CODE__UNDONE_BY_SYNC", 91 },
   { "RISKY_DEFAULT", "CARILLON__V1__WARNING__CODE__RISKY_DEFAULT", 100 },
   { "EDITION_REMOVED", "CARILLON__V1__WARNING__CODE__EDITION_REMOVED", 101 },
+  { "HOSTS_OMITTED", "CARILLON__V1__WARNING__CODE__HOSTS_OMITTED", 102 },
+  { "HOSTS_DIFFER", "CARILLON__V1__WARNING__CODE__HOSTS_DIFFER", 103 },
+  { "REBOOT_NOT_EXPECTED", "CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED", 104 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{0, 50}
+{0, 0},{37, 20},{90, 46},{100, 48},{0, 53}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[50] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[53] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -356,6 +359,8 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "HANDLER_NOT_CHECKED", 8 },
   { "HANDLER_NOT_IN_BUNDLE", 5 },
   { "HEARTBEAT_FAILING", 35 },
+  { "HOSTS_DIFFER", 51 },
+  { "HOSTS_OMITTED", 50 },
   { "IDEMPOTENCY_KEYS_HIGH", 40 },
   { "JOB_DELETED", 13 },
   { "MEMBER_IMPAIRED", 44 },
@@ -374,6 +379,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
   { "PLAINTEXT_ALLOWED", 31 },
+  { "REBOOT_NOT_EXPECTED", 52 },
   { "RISKY_DEFAULT", 48 },
   { "SCHEDULES_NOT_RESTORED", 46 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
@@ -399,9 +405,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  50,
+  53,
   carillon__v1__warning__code__enum_values_by_number,
-  50,
+  53,
   carillon__v1__warning__code__enum_values_by_name,
   4,
   carillon__v1__warning__code__value_ranges,

@@ -24,6 +24,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Carillon__V1__Execution Carillon__V1__Execution;
 typedef struct Carillon__V1__Execution__LabelsEntry Carillon__V1__Execution__LabelsEntry;
 typedef struct Carillon__V1__Execution__ParametersEntry Carillon__V1__Execution__ParametersEntry;
+typedef struct Carillon__V1__OmittedHosts Carillon__V1__OmittedHosts;
 typedef struct Carillon__V1__FailedPart Carillon__V1__FailedPart;
 typedef struct Carillon__V1__Waiting Carillon__V1__Waiting;
 typedef struct Carillon__V1__Attempt Carillon__V1__Attempt;
@@ -112,6 +113,13 @@ typedef enum _Carillon__V1__Execution__Origin {
   CARILLON__V1__EXECUTION__ORIGIN__BOOT = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__EXECUTION__ORIGIN)
 } Carillon__V1__Execution__Origin;
+typedef enum _Carillon__V1__OmittedHosts__Reason {
+  CARILLON__V1__OMITTED_HOSTS__REASON__REASON_UNSPECIFIED = 0,
+  CARILLON__V1__OMITTED_HOSTS__REASON__ABSENT = 1,
+  CARILLON__V1__OMITTED_HOSTS__REASON__SSH_HOST = 2,
+  CARILLON__V1__OMITTED_HOSTS__REASON__UNSUITABLE = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__OMITTED_HOSTS__REASON)
+} Carillon__V1__OmittedHosts__Reason;
 typedef enum _Carillon__V1__Waiting__Reason {
   CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED = 0,
   CARILLON__V1__WAITING__REASON__NOT_BEFORE = 1,
@@ -320,6 +328,9 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData run_host;
   size_t n_lost_hosts;
   ProtobufCBinaryData *lost_hosts;
+  size_t n_omitted_hosts;
+  Carillon__V1__OmittedHosts **omitted_hosts;
+  protobuf_c_boolean awaiting_reboot;
   ProtobufCBinaryData stop_error;
   ProtobufCBinaryData report_error;
   size_t n_parameters;
@@ -327,7 +338,20 @@ struct  Carillon__V1__Execution
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__OmittedHosts
+{
+  ProtobufCMessage base;
+  Carillon__V1__OmittedHosts__Reason reason;
+  size_t n_hosts;
+  ProtobufCBinaryData *hosts;
+  uint32_t host_count;
+};
+#define CARILLON__V1__OMITTED_HOSTS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__omitted_hosts__descriptor) \
+    , CARILLON__V1__OMITTED_HOSTS__REASON__REASON_UNSPECIFIED, 0,NULL, 0 }
 
 
 struct  Carillon__V1__FailedPart
@@ -1023,10 +1047,12 @@ struct  Carillon__V1__RunPlan__Part
   protobuf_c_boolean needs_approval;
   protobuf_c_boolean job_missing;
   ProtobufCBinaryData condition;
+  size_t n_omitted_hosts;
+  Carillon__V1__OmittedHosts **omitted_hosts;
 };
 #define CARILLON__V1__RUN_PLAN__PART__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__part__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__RunPlan
@@ -1086,10 +1112,11 @@ struct  Carillon__V1__RunCommandRequest
   Carillon__V1__RunCommandRequest__LabelsEntry **labels;
   protobuf_c_boolean validate_only;
   uint32_t edition;
+  protobuf_c_boolean expect_reboot;
 };
 #define CARILLON__V1__RUN_COMMAND_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_command_request__descriptor) \
-    , {0,NULL}, NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, 0, 0,NULL, 0, 0 }
+    , {0,NULL}, NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, 0, 0,NULL, 0, 0, 0 }
 
 
 struct  Carillon__V1__GetExecutionChangesRequest
@@ -1142,6 +1169,9 @@ void   carillon__v1__execution__parameters_entry__init
 /* Carillon__V1__Execution methods */
 void   carillon__v1__execution__init
                      (Carillon__V1__Execution         *message);
+/* Carillon__V1__OmittedHosts methods */
+void   carillon__v1__omitted_hosts__init
+                     (Carillon__V1__OmittedHosts         *message);
 /* Carillon__V1__FailedPart methods */
 void   carillon__v1__failed_part__init
                      (Carillon__V1__FailedPart         *message);
@@ -1302,6 +1332,9 @@ typedef void (*Carillon__V1__Execution__ParametersEntry_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Execution_Closure)
                  (const Carillon__V1__Execution *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__OmittedHosts_Closure)
+                 (const Carillon__V1__OmittedHosts *message,
                   void *closure_data);
 typedef void (*Carillon__V1__FailedPart_Closure)
                  (const Carillon__V1__FailedPart *message,
@@ -1465,6 +1498,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__execution__parameters_entr
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__state__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__child_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__execution__origin__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__omitted_hosts__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__omitted_hosts__reason__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__failed_part__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__waiting__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__waiting__reason__descriptor;

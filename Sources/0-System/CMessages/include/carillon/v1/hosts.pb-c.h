@@ -111,10 +111,13 @@ struct  Carillon__V1__Host
   Carillon__V1__Host__LabelsEntry **labels;
   Carillon__V1__HostConnection *connection;
   Carillon__V1__ConnectionTest *connection_test;
+  Carillon__V1__AddHostRequest *definition;
+  size_t n_aliases;
+  ProtobufCBinaryData *aliases;
 };
 #define CARILLON__V1__HOST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host__descriptor) \
-    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0, 0,NULL, NULL, 0,NULL, NULL, NULL }
+    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, 0,NULL }
 
 
 struct  Carillon__V1__HostConnection__OptionsEntry
@@ -136,10 +139,12 @@ struct  Carillon__V1__HostConnection
   Carillon__V1__HostConnection__OptionsEntry **options;
   ProtobufCBinaryData secret;
   ProtobufCBinaryData worker_selector;
+  size_t n_users;
+  ProtobufCBinaryData *users;
 };
 #define CARILLON__V1__HOST_CONNECTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host_connection__descriptor) \
-    , {0,NULL}, 0,NULL, {0,NULL}, {0,NULL} }
+    , {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__ConnectionTest
@@ -148,10 +153,11 @@ struct  Carillon__V1__ConnectionTest
   ProtobufCBinaryData execution;
   Google__Protobuf__Timestamp *end_time;
   ProtobufCBinaryData error;
+  ProtobufCBinaryData host_key;
 };
 #define CARILLON__V1__CONNECTION_TEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__connection_test__descriptor) \
-    , {0,NULL}, NULL, {0,NULL} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__AddHostRequest__LabelsEntry

@@ -34,7 +34,7 @@ extension Job {
     code.writablePaths = writablePaths
     code.launcher = launcher
     code.launcherOptions = launcherOptions
-    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions || $0.inputs != FlowStep().inputs }) {
+    if steps.contains(where: { $0.command != FlowStep().command || $0.on != FlowStep().on || $0.secrets != FlowStep().secrets || $0.user != FlowStep().user || $0.environment != FlowStep().environment || $0.launcher != FlowStep().launcher || $0.launcherOptions != FlowStep().launcherOptions || $0.inputs != FlowStep().inputs || $0.expectReboot != FlowStep().expectReboot || $0.keepBackground != FlowStep().keepBackground }) {
       code.steps = steps
       code.target.orEmpty.mode = target.orEmpty.mode
       code.target.orEmpty.count = target.orEmpty.count
@@ -59,6 +59,7 @@ extension Job {
     code.workspace = workspace
     code.edition = edition
     code.stopOnError = stopOnError
+    code.sshHosts = sshHosts
     return code.encoded()
   }
 }
