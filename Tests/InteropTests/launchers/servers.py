@@ -31,10 +31,14 @@ runtime = "runc"
 cgroup_manager = "cgroupfs"
 events_logger = "none"
 """
-PAM = """
+SSHD_CONFIG = "/usr/share/openssh/sshd_config"
+# The locale that a login gets through PAM, as it does from /etc/default/locale.
+HOST_LOCALE = "C.UTF-8"
+PAM = f"""
 auth required pam_permit.so
 account required pam_permit.so
 session required pam_loginuid.so
+session required pam_env.so envfile={TOP}/locale
 """
 STORAGE = """
 [storage]
@@ -84,6 +88,7 @@ def prepare_host():
         "/etc/sudoers", "Defaults !fqdn, !syslog, use_pty\nremote ALL=(app,root) NOPASSWD: ALL\n"
     )
     replace("/etc/pam.d/sshd", PAM)
+    (TOP / "locale").write_text(f"LANG={HOST_LOCALE}\n")
     for name, number in accounts:
         (TOP / name).mkdir()
         os.chown(TOP / name, number, number)
@@ -156,7 +161,10 @@ def new_key(name):
 
 
 class SSHServer:
-    """All servers have the same keys. `wrap` is the prefix of the command that starts sshd."""
+    """A server with Debian's stock configuration, which `settings` override.
+
+    All servers have the same keys. `wrap` is the prefix of the command that starts sshd.
+    """
 
     def __init__(self, *settings, wrap=()):
         self.port, self.host_key = free_port(), new_key("host-key")
@@ -165,7 +173,7 @@ class SSHServer:
         settings += f"ListenAddress=127.0.0.1:{self.port}", f"AuthorizedKeysFile={TOP}/admitted"
         # The default key exchange takes ten times as long.
         flags = [f"-o{one}" for one in (*settings, "KexAlgorithms=curve25519-sha256")]
-        call(*wrap, "/usr/sbin/sshd", "-f", "/dev/null", "-h", TOP / "host-key", *flags)
+        call(*wrap, "/usr/sbin/sshd", "-f", SSHD_CONFIG, "-h", TOP / "host-key", *flags)
         wait_for_port(self.port)
 
     def admit(self, is_open):
@@ -175,6 +183,7 @@ class SSHServer:
 class WebServer(ThreadingHTTPServer):
     """Responds to /STATUS with that status, and to /hang not at all. It echoes X-Retry as Retry-After.
 
+    It closes the connection after a request for /drop.
     The response to /STATUS/echo is the request's body, with its content type and encoding.
     """
 
@@ -193,6 +202,7 @@ class Responder(BaseHTTPRequestHandler):
         self.server.requests.append(self)
         if self.path == "/hang":
             self.rfile.read()
+        if self.path in ("/hang", "/drop"):
             return
         self.send_response(int(urllib.parse.urlsplit(self.path).path[1:4]))
         self.send_header("Retry-After", self.headers.get("X-Retry", "soon"))
@@ -200,9 +210,10 @@ class Responder(BaseHTTPRequestHandler):
         if encoding := self.headers["Content-Encoding"]:
             self.send_header("Content-Encoding", encoding)
         self.end_headers()
-        self.wfile.write(self.body if self.path.endswith("/echo") else b"the response\n")
+        if self.command != "HEAD":
+            self.wfile.write(self.body if self.path.endswith("/echo") else b"the response\n")
 
-    do_GET = do_POST
+    do_GET = do_HEAD = do_POST
 
     def log_message(self, *_):
         pass

@@ -10,7 +10,7 @@ import servers
 import test_commands
 from nodes import eventually
 from servers import IMAGE, SHARED, TOP, SSHServer
-from test_commands import DETACHED, HIDEPID, ssh
+from test_commands import DETACHED, HIDEPID, NO_PAM, ssh
 
 
 def setUpModule():
@@ -162,7 +162,7 @@ class SSH(Commands, unittest.TestCase):
         members = scope / "cgroup.procs"
         enter = "sh", "-c", f'echo $$ >{members} && exec "$@"', "sh"
         settings = f"SetEnv=XDG_SESSION_ID={name}", f"PidFile={TOP}/scoped"
-        server = SSHServer(*settings, wrap=(*enter, *HIDEPID))
+        server = SSHServer(NO_PAM, *settings, wrap=(*enter, *HIDEPID))
         self.addCleanup(eventually, "the group is empty", lambda: not members.read_text())
         self.addCleanup(lambda: os.kill(int((TOP / "scoped").read_text()), signal.SIGTERM))
 
@@ -171,7 +171,7 @@ class SSH(Commands, unittest.TestCase):
         self.addCleanup(attempt.wake)
         self.assertFalse(attempt.run().expect().is_clean)
         # systemd would give the next login another group, as another server does.
-        port = SSHServer(wrap=HIDEPID).port
+        port = SSHServer(NO_PAM, wrap=HIDEPID).port
         attempt.stop(OPTION_port=port).expect(69, error="not visible")
         attempt.wake()
         attempt.stop(OPTION_port=port).expect()

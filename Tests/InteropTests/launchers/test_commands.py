@@ -17,6 +17,7 @@ from servers import IMAGE, SHARED, TOP, SSHServer, command_lines, containers
 # A server that somebody has started by hand shares its audit session with all its connections.
 BY_HAND = "sh", "-c", 'printf 0 >/proc/self/loginuid; exec "$@"', "sh"
 HIDEPID = "unshare", "-m", "sh", "-c", 'mount -t proc -o hidepid=2 proc /proc && exec "$@"', "sh"
+NO_PAM = "UsePAM=no"
 DETACHED = "</dev/null >/dev/null 2>&1 9>&-"
 
 
@@ -27,9 +28,9 @@ def setUpModule():
     servers.import_image("worker")
     (TOP / "busybox").mkdir()
     servers.call("/bin/busybox", "--install", "-s", TOP / "busybox")
-    plain, pam = SSHServer(), SSHServer("UsePAM=yes")
-    by_hand, hidden = SSHServer(wrap=BY_HAND), SSHServer(wrap=HIDEPID)
-    busybox = SSHServer(f"SetEnv=PATH={TOP}/busybox", wrap=BY_HAND)
+    plain, pam = SSHServer(NO_PAM), SSHServer()
+    by_hand, hidden = SSHServer(NO_PAM, wrap=BY_HAND), SSHServer(NO_PAM, wrap=HIDEPID)
+    busybox = SSHServer(NO_PAM, f"SetEnv=PATH={TOP}/busybox", wrap=BY_HAND)
 
 
 def ssh(command, server=None, **settings):
