@@ -28,6 +28,15 @@ import Testing
     #expect(report.exitCode == (error == nil ? code : 0))
   }
 
+  @Test(arguments: [false, true])
+  func theLogSaysHowToKeepTheProcessesOfALocalCommand(isLaunched: Bool) {
+    var worker = SimulatedWorker.connected()
+    worker.lease(5) { ($0.isCommand, $0.isLaunched) = (true, isLaunched) }
+    let exit = HandlerExit(attempt: 5, reason: .exited, exitCode: 0, signal: 0, survivorsKilled: 1)
+    worker.step(.report(.ended(exit)))
+    #expect(worker.lines.map { $0.text.hasSuffix("on the job or the step)") } == [!isLaunched])
+  }
+
   @Test(arguments: ["", "hello\n"])
   func messagesOfTheWorkerAreNoOutput(_ text: String) throws {
     let kept = ProcessList(count: 1, names: ["gpg-agent (pid 7)"])

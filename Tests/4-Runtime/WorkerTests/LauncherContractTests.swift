@@ -18,13 +18,15 @@ import Units
     }
     worker.write(5, .events, #"{"outcome": "\#(outcome)", "message": "why"}"# + "\n")
     let attempt = try #require(worker.state.attempts.first)
-    return attempt.failure(HandlerExit(attempt: 5, reason: end, exitCode: code, signal: 0))
+    return attempt.failure(
+      HandlerExit(attempt: 5, reason: end, exitCode: code, signal: 0), clusterVersion: 12)
   }
 
   @Test func theLaunchersOutcomeReplacesTheExitCode() throws {
     let cases: [(String, Int32, Outcome)] = [
       ("not_started", 69, .failed), ("not_started", 0, .failed), ("disconnected", 1, .lost),
       ("disconnected", 0, .lost), ("unknown", 255, .lost), ("out_of_memory", 255, .memory),
+      ("interrupted", 0, .lost), ("interrupted", 255, .lost),
     ]
     for (word, code, outcome) in cases {
       let found = try failure(word, code: code)
@@ -43,6 +45,26 @@ import Units
   @Test func anOlderClusterSeesALostConnectionAsAFailure() throws {
     let found = try failure("disconnected", code: 7, launchID: "")
     #expect(found?.outcome == .failed && found?.exitCode == 7)
+  }
+
+  @Test(
+    arguments: [(nil, "OUTCOME_UNKNOWN"), (11, "OUTCOME_UNKNOWN"), (12, "INTERRUPTED")]
+      as [(UInt32?, String)])
+  func onlyAClusterThatKnowsInterruptionsReceivesOne(version: UInt32?, reason: String) {
+    var worker = SimulatedWorker.connected()
+    worker.lease(5) { $0.isLaunched = true }
+    #expect(worker.beats.count == 1)
+    if let version { worker.step(.confirmed(beat: 1, machineVersion: version)) }
+    worker.write(5, .events, #"{"outcome": "interrupted"}"# + "\n")
+    worker.end(5, code: 52)
+    if worker.endReports.isEmpty { worker.acceptLogs() }
+    #expect(worker.endReports.map(\.failure?.reason) == [reason])
+  }
+
+  @Test func theStopOfAnAttemptReceivesTheKeyOfItsHost() {
+    let key = Label("CARILLON_HOST_KEY", "ssh-ed25519 AAAA")
+    let lease = Lease(launch: Launch(environment: [key], launcher: "ssh"))
+    #expect(lease.forStop.launch?.environment == [key])
   }
 
   @Test func anInvalidOutcomeFailsTheAttempt() throws {

@@ -60,15 +60,18 @@ final class SupervisorLink {
       .takingOwnershipOfDescriptors(input: pipes.reports, output: pipes.commands)
     processes.append((pid, channel))
     channel.assumeIsolated().whenFailure { [weak self] _ in self?.ended(pid) }
-    let limit = TimeAmount.microseconds(options.startLimits.stall.microseconds)
-    eventLoop.assumeIsolated().scheduleTask(in: limit) { [weak self] in self?.checkStart(of: pid) }
+    let limits = options.startLimits
+    let limit = processes.count == 1 ? limits.firstSupervisor : limits.stall
+    eventLoop.assumeIsolated().scheduleTask(in: .microseconds(limit.microseconds)) { [weak self] in
+      self?.checkStart(of: pid)
+    }
   }
 
-  /// Continues without a supervisor that is still starting, unless it is the first.
+  /// Kills a supervisor that is still starting. The worker replaces the first, and does without another.
   private func checkStart(of pid: Int32) {
     guard case .starting(let options, let ready) = stage, pid == self.pid else { return }
     logger.warning("the supervisor process (pid \(pid)) is not ready: check for a hung file system")
-    guard let ready else { return }
+    guard let ready else { return HostFiles.kill(child: pid) }
     HostFiles.kill(child: processes.removeLast().pid)
     becomeReady(options, ready)
   }

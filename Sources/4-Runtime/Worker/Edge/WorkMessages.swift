@@ -131,7 +131,8 @@ extension WorkResponse {
                 retryAfter: $0.retryAfter)
             })
         })
-    case .beat(let beat): return .confirmed(beat: beat.confirmedSequence)
+    case .beat(let beat):
+      return .confirmed(beat: beat.confirmedSequence, machineVersion: beat.machineVersion)
     case .cancel(let cancel):
       return .cancel(
         token: cancel.token, reason: cancel.reason, grace: cancel.grace, isVoid: cancel.void)

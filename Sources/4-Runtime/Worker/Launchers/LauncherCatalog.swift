@@ -58,8 +58,15 @@ public struct LauncherCatalog: Sendable {
       return folders.contains { HostFiles.isExecutable("\($0)/\(tool)") }
     }
     let names = Set(directories.flatMap(HostFiles.names(in:))).sorted()
+    // An owner who has disabled or replaced a launcher must not get its abilities under another name.
+    func directory(of name: String) -> [Substring]? {
+      program(named: name).map { Array($0.split(separator: "/").dropLast()) }
+    }
     return names.compactMap(header(of:)).filter { header in
       header["requires"].allSatisfy { $0.contains { isInstalled($0, for: header.name) } }
+        && header["variant-of"].joined().allSatisfy {
+          directory(of: $0) == directory(of: header.name)
+        }
     }
   }
 }

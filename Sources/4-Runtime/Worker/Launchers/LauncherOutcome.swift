@@ -2,6 +2,7 @@
 enum LauncherOutcome: String, Hashable, Sendable, CaseIterable {
   case notStarted = "not_started"
   case disconnected
+  case interrupted
   case unknown
   case outOfMemory = "out_of_memory"
 
@@ -10,8 +11,15 @@ enum LauncherOutcome: String, Hashable, Sendable, CaseIterable {
     switch self {
     case .notStarted: (.failed, "NOT_STARTED", "the launcher could not start the command")
     case .disconnected: (.lost, "DISCONNECTED", "the launcher lost its connection to the command")
+    case .interrupted: (.lost, "INTERRUPTED", "the command was interrupted from outside")
     case .unknown: (.lost, "OUTCOME_UNKNOWN", "the launcher cannot tell how the command ended")
     case .outOfMemory: (.memory, "", "the command ran out of memory")
     }
+  }
+
+  /// Returns the outcome to report to a cluster with this machine version. Before version 12, a cluster
+  /// would repeat an interrupted attempt without using a retry, whatever the job says.
+  func supported(byVersion version: UInt32?) -> LauncherOutcome {
+    self == .interrupted && version ?? 0 < 12 ? .unknown : self
   }
 }

@@ -54,7 +54,10 @@ extension WorkerState.Attempt {
     if killed > 0, ended.reason == .exited {
       let what = killed == 1 ? "1 process" : "\(killed) processes"
       let who = grant.isLaunched ? "the launcher" : killed == 1 ? "was" : "were"
-      log.addSystemLine("killed \(what) that \(who) left running", at: wall, now: now)
+      let mayKeep = grant.isCommand && !grant.isLaunched && surroundings.sandbox == nil
+      let hint =
+        mayKeep ? " (to keep such processes, set keepBackground on the job or the step)" : ""
+      log.addSystemLine("killed \(what) that \(who) left running\(hint)", at: wall, now: now)
     }
     if !ended.kept.isEmpty {
       log.addSystemLine(
@@ -67,7 +70,7 @@ extension WorkerState.Attempt {
   }
 
   /// Returns the reason why the attempt failed, or nil if it completed.
-  func failure(_ ended: HandlerExit) -> EndReport.Failure? {
+  func failure(_ ended: HandlerExit, clusterVersion: UInt32?) -> EndReport.Failure? {
     var failure = EndReport.Failure(outcome: .failed, error: "")
     failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
     failure.signal = ended.signal
@@ -96,10 +99,10 @@ extension WorkerState.Attempt {
         }
         failure.retryRequest = nil
       }
-      // A job that reboots its host lists the exit code of a lost connection as a success.
+      // Jobs that predate `expectReboot` list the exit code of a lost connection as a success.
       let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
       if let own = handlerReport.outcome, own != .disconnected || !isListed {
-        var (outcome, reason, error) = own.meaning
+        var (outcome, reason, error) = own.supported(byVersion: clusterVersion).meaning
         let isUnreachable = own == .notStarted && ended.exitCode == LauncherName.unreachableStatus
         if outcome == .lost, grant.repeatsLostLaunch {
           outcome = .failed

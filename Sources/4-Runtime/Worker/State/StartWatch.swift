@@ -16,6 +16,8 @@ struct StartWatch: Sendable {
     var trialInterval = TimeSpan.seconds(5)
     /// How long an attempt may make no progress although the trials pass.
     var stall = TimeSpan.seconds(30)
+    /// How long the first supervisor may take to start. It removes what its predecessor has left.
+    var firstSupervisor = TimeSpan.minutes(2)
   }
 
   struct Waiting: Sendable {

@@ -19,7 +19,7 @@ enum WorkerInput: Hashable, Sendable {
   case cancel(token: UInt64, reason: String, grace: TimeSpan?, isVoid: Bool)
   case results([ChangeResult])
   /// A quorum has confirmed the heartbeat with this number.
-  case confirmed(beat: UInt64)
+  case confirmed(beat: UInt64, machineVersion: UInt32 = 0)
   case redirect(address: String)
   /// An operator is draining this worker. The cluster grants no more leases, and attempts that are
   /// still running at `until` are interrupted. Nil keeps the previous deadline. The session stays

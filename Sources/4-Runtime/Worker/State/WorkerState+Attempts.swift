@@ -11,6 +11,8 @@ extension WorkerState {
     }
     lastGrant = grant.number
     knownCredit = max(0, knownCredit - 1)
+    // The response to a heartbeat has the version, on which a launcher's outcome depends.
+    if grant.isLaunched, clusterVersion == nil, beats.isEmpty { nextBeatTime = now }
     let phase = Attempt.Phase.fetching(retryTime: .distantFuture)
     attempts.append(Attempt(grant: grant, phase: phase, now: now))
     let index = attempts.count - 1
@@ -215,7 +217,7 @@ extension WorkerState {
         return
       }
       attempts[index].close(ended, at: wall, now: now)
-      let failure = attempts[index].failure(ended)
+      let failure = attempts[index].failure(ended, clusterVersion: clusterVersion)
       // The supervisor has kept the process, because it does not know that the output was invalid.
       if ended.idleMemory != nil, let failure, failure.outcome != .snoozed {
         actions.append(.command(.terminate(attempt: ended.attempt, grace: .zero)))

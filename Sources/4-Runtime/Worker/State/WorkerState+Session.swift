@@ -21,7 +21,7 @@ extension WorkerState {
       if !session.isEmpty {
         actions.append(.note("the previous session was lost; opened a new session"))
       }
-      session = welcome.session
+      (session, clusterVersion) = (welcome.session, nil)
       // Numbering restarts with each session. End reports from the old session would be rejected,
       // because its leases ended with it.
       nextSequence = 1

@@ -124,6 +124,8 @@ struct WorkerState: Sendable {
   let settings: Settings
   var link = Link.waiting
   var session = ""
+  /// The cluster's machine version, or nil until a heartbeat of this session has had a response.
+  var clusterVersion: UInt32?
   var ttl = TimeSpan.seconds(10)
   /// The number of timeouts since the last `Welcome`.
   var missedWelcomes = 0
@@ -198,7 +200,9 @@ struct WorkerState: Sendable {
     case .cancel(let token, let reason, let grace, let isVoid):
       cancel(token, reason, grace, isVoid, now, &actions)
     case .results(let results): for result in results { handleResult(result, now, &actions) }
-    case .confirmed(let beat): confirm(beat, &actions)
+    case .confirmed(let beat, let version):
+      clusterVersion = version
+      confirm(beat, &actions)
     case .redirect(let address):
       actions.append(.prefer(address))
       actions.append(.disconnect)

@@ -67,6 +67,19 @@ import Units
     }
   }
 
+  @Test func workerReplacesAFirstSupervisorThatHangs() async throws {
+    let script = """
+      mkdir "$0.first" 2>/dev/null && exec sleep 600
+      exec '\(Products.sandboxHost)' "$@"
+      """
+    let limits = StartWatch.Limits(trial: .hours(1), firstSupervisor: .seconds(2))
+    try await FakeCluster.run(["supervisor": script, "quick": "true"], startLimits: limits) {
+      cluster in
+      _ = try await cluster.await { $0.credit > 0 ? true : nil }
+      _ = try await cluster.completion(try await cluster.lease("quick"))
+    }
+  }
+
   @Test(arguments: [0, 1]) func supervisorsStartIndependentlyAndEndTogether(victim: Int)
     async throws
   {
