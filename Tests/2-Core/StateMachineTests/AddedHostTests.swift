@@ -336,7 +336,7 @@ import Units
 
   @Test mutating func hostWithItsOwnWorkerDoesNotUseAConnection() throws {
     node.join("db1")
-    #expect(add("db1").hostRule == .hasOwnWorker)
+    #expect(add("db1").message(AddHostResponse.self)?.testExecution == "")
     let own = node.join("web1")
     try run()
     #expect(node.dispatch([gate]).isEmpty)

@@ -157,6 +157,11 @@ import Units
         job.steps.append(step)
       }
       if job.steps.isEmpty { job.command = pick("x", "x\ny") }
+      (job.sshHosts, job.interruptionUsesRetry, job.launcher) = (flag(), flag(), pick("", "http"))
+      job.placement = pick(nil, Placement(required: "a = b"), Placement(required: "a != b"))
+      (job.target, job.retry) = (
+        pick(nil, Target(mode: .all)), pick(nil, RetryPolicy(onLost: .repeat))
+      )
       let other: Edition = job.edition == nil ? .of2027 : .none
       let converted = job.upgraded(to: other) { Self.jobs[$0] }
       #expect(converted.knownEdition == other && converted.upgraded(to: other) == converted)
@@ -174,7 +179,11 @@ import Units
   private static func behaviour(_ given: Job) -> Job {
     var job = given.withEditionDefaults
     job.edition = nil
-    if !(job.steps.map(\.command) + [job.command]).contains("x\ny") { job.stopOnError = nil }
+    if !(job.steps.map(\.command) + [job.command]).contains("x\ny") || job.launcher == "http" {
+      job.stopOnError = nil
+    }
+    if job.target == nil, job.placement?.required != "a != b" { job.sshHosts = nil }
+    if job.launcher.isEmpty { job.interruptionUsesRetry = nil }
     if !job.steps.contains(where: { $0.when == .failure }) { job.cleanupScope = .unspecified }
     if job.steps.isEmpty {
       (job.mayMove, job.inheritValues, job.strictOutputs, job.repeatOnChange) = (nil, nil, nil, nil)

@@ -240,11 +240,11 @@ import Units
     #expect([items.joined(separator: " "), bench.end(requeue.id)] == [list.1, "completed"])
   }
 
-  @Test(arguments: [([], "login find mail logout"), (["x/mail"], "login find logout")])
+  @Test(arguments: [([], "login find mail last logout"), (["x/mail"], "login find last logout")])
   mutating func changedInputsRepeatTheStepsOfASubFlowOneByOne(done: [String], steps: String) throws
   {
     try bench.define("sub", ["find", "charge:find repeat-on-change=false", "mail:charge"])
-    try bench.define("f", ["login", "x=sub:login", "logout when=always undoes=login"])
+    try bench.define("f", ["login", "x=sub:login", "last:x", "logout when=always undoes=login"])
     (bench.outputs, bench.failing) = (["login": "session=1"], ["mail"])
     let id = try bench.start()
     try bench.run()

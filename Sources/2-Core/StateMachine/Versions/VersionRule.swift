@@ -387,6 +387,13 @@ public struct VersionRule: Sendable {
   public static let requeuesSingleHosts = VersionRule(since: .v12)
   /// A coalescing listener's execution cannot be requeued once its key has had a newer event.
   public static let supersededEvents = VersionRule(since: .v12)
+  /// A run on all hosts records the hosts that it omits, and a one-off command fails on the absent ones.
+  public static let namedOmissions = VersionRule(since: .v12)
+  /// An added host keeps its labels when it gets a worker, shares its maintenance with the other names
+  /// of its machine, and has its key recorded.
+  public static let oneHostPerMachine = VersionRule(since: .v12)
+  /// A launcher can report that it was interrupted from outside.
+  public static let outsideInterruptions = VersionRule(since: .v12)
 }
 
 extension UInt32 {

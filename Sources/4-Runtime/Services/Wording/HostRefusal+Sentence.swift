@@ -27,6 +27,14 @@ extension HostRefusal {
       """
     case .hasOwnWorker:
       "host '\(name)' has its own worker: use another name, or stop the worker and forget the host"
+    case .usersWithoutSSH:
+      "host '\(name)' cannot allow further accounts, because only the launcher 'ssh' can switch to them"
+    case .userNotAllowed:
+      """
+      host '\(name)' does not allow the command's user, and neither does another matching host: allow \
+      the account with 'clusterctl host update \(name) --allow-user USER', or with the worker's \
+      --worker-users
+      """
     case .adminOnlyKey:
       "secret '\(name)' cannot be both admin-only and the key of a host: use --no-jobs instead"
     case .keyInUse:

@@ -35,6 +35,11 @@ extension LaunchRule {
     case .keepsBackgroundWithoutCommand:
       "only a command can keep background processes: give the job a command, or use "
         + "--no-keep-background"
+    case .rebootWithoutCommand:
+      "only a command can expect a reboot: in a flow, set expectReboot on the step that reboots"
+    case .rebootWithLauncher:
+      "the cluster cannot see a reboot through the launcher '\(text)': add the machine with "
+        + "'clusterctl host add', and select it with --on instead"
     case .parameterIsVariable:
       "parameter \(text) is also set by the job's environment or by a secret: rename one of the two"
     case .stepPayloadHidesParameters:

@@ -10,6 +10,10 @@ extension FieldTable<Job> {
     row("inherit_values", \.inheritValues, "inheritValues", .optional(.flag), since: .v12),
     row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag), since: .v12),
     row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag), since: .v12),
+    row("ssh_hosts", \.sshHosts, "sshHosts", .optional(.flag), since: .v12),
+    row(
+      "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag),
+      since: .v12),
     row("cleanup_scope", \.cleanupScope, "cleanupScope", .choice, since: .v12) {
       scope, field throws(Refusal) in
       if case .unrecognized(let number) = scope { throw .unknownValue(field, value: number) }
@@ -55,6 +59,7 @@ extension Job {
     }
     // A client that sends an event also knows the options that belong to it.
     for field in FieldTable.listening where !event.isEmpty { field.copy(self, &job) }
+    if !isCommand { job.expectReboot = expectReboot }
     // A longer list is rejected later.
     job.steps =
       steps.count > FlowCheck.maxSteps
@@ -68,6 +73,8 @@ extension Job {
         if step.retryScope == .unspecified { step.retryScope = old.retryScope }
         if step.lacksUndoes { step.undoesAll = old.undoesAll }
         if step.inputs.isEmpty { step.inputs = old.inputs }
+        if !step.runsJob, old.expectReboot { step.expectReboot = true }
+        if !step.runsJob, old.keepBackground { step.keepBackground = true }
         return step
       }
     return job

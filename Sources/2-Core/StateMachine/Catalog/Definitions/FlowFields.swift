@@ -109,6 +109,8 @@ extension ManifestValue<[FlowStep]> {
         step.retryScope =
           try ManifestValue<FlowStep.RetryScope>.choice.read(item, "retryScope") ?? .unspecified
         step.inputs = try variables.read(item, "inputs") ?? []
+        step.expectReboot = try item.flag("expectReboot") ?? false
+        step.keepBackground = try item.flag("keepBackground") ?? false
         return step
       }
     }
@@ -210,6 +212,13 @@ extension ManifestPart {
       "retryScope", ManifestValue<FlowStep.RetryScope>.choice.kind, "`flow` in edition 2027",
       "Whether the `retries` of a step that runs a flow apply to that flow, or to each of its commands.",
       since: .v12),
+    ManifestKey(
+      "expectReboot", .flag, "false",
+      "The command reboots its host. The step succeeds when the host is back with a new boot ID.",
+      since: .v12),
+    ManifestKey(
+      "keepBackground", .flag, "the job's setting",
+      "Leave the command's background processes running after it has exited.", since: .v12),
   ]
 }
 

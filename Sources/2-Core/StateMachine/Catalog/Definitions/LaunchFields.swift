@@ -17,8 +17,14 @@ extension FieldTable<Job> {
       check: LaunchCheck.path),
     row("user", \.user, "user", .text(max: LaunchCheck.maxUserBytes), check: LaunchCheck.user),
     row("wait_for_background", \.waitForBackground, "waitForBackground", .flag),
-    keepBackground, successExitCodes, launcher, launcherOptions, reuse,
+    keepBackground, successExitCodes, launcher, launcherOptions, reuse, expectReboot,
   ]
+
+  private static var expectReboot: JobField {
+    var field = row("expect_reboot", \.expectReboot, "expectReboot", .flag, since: .v12)
+    field.check = LaunchCheck.expectReboot(of:_:)
+    return field
+  }
 
   private static var reuse: JobField {
     var field = row("reuse", \.reuse, "reuse", .flag, since: .v10)

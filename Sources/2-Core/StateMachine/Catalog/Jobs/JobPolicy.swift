@@ -18,6 +18,9 @@ public struct JobPolicy: Hashable, Sendable {
   var isImported = false
   var usesLauncher = false
   var hasStepLaunchers = false
+  var reachesSSHHosts = false
+  /// Whether the job's command or one of its steps has `expect_reboot`.
+  var expectsReboots = false
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
   var requests: Boxed<RequestRules>?
@@ -35,6 +38,8 @@ public struct JobPolicy: Hashable, Sendable {
     isImported = !job.importRecord.isEmpty
     usesLauncher = !job.launcher.isEmpty
     hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }
+    reachesSSHHosts = job.withEditionDefaults.sshHosts == true
+    expectsReboots = job.expectReboot || job.steps.contains(where: \.expectReboot)
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
     requests = RequestRules(job).map(Boxed.init)

@@ -76,9 +76,13 @@ extension Rendering {
     if let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
+    warnings += machine.selectionWarnings(ofJob: slot)
     if !machine.hosts.added.all.isEmpty, definition.message.resources.orEmpty != ResourceLimits() {
-      let kind = machine.jobs.kindName(
+      var kind = machine.jobs.kindName(
         state.current, machine.jobs[version: state.current].queue, nil)
+      if definition.policy.flow?.value.target?.isSpread == true {
+        kind = machine.onManyHosts(kind, of: state.current)
+      }
       for host in machine.addedHosts(selectedBy: kind).prefix(1) {
         let text = "resources do not limit commands on the SSH host '\(host.name)': use ulimit"
         warnings.append(Warning(.fieldWithoutEffect, about: "resources", message: text))

@@ -83,6 +83,15 @@ enum LaunchCheck {
     }
   }
 
+  /// The cluster knows the boots of its hosts, but not those of the machine that a launcher leads to.
+  static func expectReboot(of job: Job, _ field: String) throws(Refusal) {
+    guard job.expectReboot else { return }
+    guard job.isCommand else { throw .badLaunch(field, rule: .rebootWithoutCommand, text: "") }
+    guard job.launcher.isEmpty else {
+      throw .badLaunch(field, rule: .rebootWithLauncher, text: job.launcher)
+    }
+  }
+
   static func reuse(of job: Job, _ field: String) throws(Refusal) {
     guard job.reuse else { return }
     guard job.steps.isEmpty else { throw .badLaunch(field, rule: .reuseWithSteps, text: "") }

@@ -13,6 +13,7 @@ struct AddedHost: Sendable {
   let workerSelector: LabelSelector?
   /// The host as a worker without a session, for comparison with selectors and requirements.
   let identity: SessionState
+  let address: SSHAddress?
   var status: Status
 
   struct Status: Sendable {
@@ -25,6 +26,8 @@ struct AddedHost: Sendable {
     var test = RecordID.none
     /// The error that a worker reported for the last test.
     var error = ""
+    /// The public key that the launcher verified in the last successful test.
+    var hostKey = ""
   }
 
   var name: String { definition.host }
@@ -36,22 +39,34 @@ struct AddedHost: Sendable {
     workerSelector = try LabelSelector(connection.workerSelector, "connection.worker_selector")
     var session = SessionState()
     (session.host, session.labels, session.isStandIn) = (request.host, request.labels, true)
-    let users = ["become", "user"].map(connection.options.value(of:)).filter { !$0.isEmpty }
-    session.capabilities = Capabilities(features: Self.features, users: Array(users.prefix(1)))
+    let users = [connection.usualAccount].filter { !$0.isEmpty } + connection.users
+    session.capabilities = Capabilities(features: Self.features, users: users)
+    address = SSHAddress(launcher: connection.launcher, Self.options(of: definition))
     (identity, self.status) = (session, status)
   }
 
+  var options: [Label] { Self.options(of: definition) }
+
   /// The launcher's options. The key's variable has a reserved name, so no job can replace it.
-  var options: [Label] {
+  private static func options(of host: AddHostRequest) -> [Label] {
+    let connection = host.connection.orEmpty
     let needsName =
       connection.launcher == "ssh" && !connection.options.contains { $0.key == "host" }
-    return connection.options + (needsName ? [Label("host", name)] : [])
-      + (connection.secret.isEmpty ? [] : [Label("key", Self.keyVariable)])
+    return connection.options + (needsName ? [Label("host", host.host)] : [])
+      + (connection.secret.isEmpty ? [] : [Label("key", keyVariable)])
   }
 
   static let keyVariable = "CARILLON_LOGIN_KEY"
+  /// Tells the launcher `ssh` the host's recorded key. The value `?` asks it for the key instead.
+  static let hostKeyVariable = "CARILLON_HOST_KEY"
+  static let maxUsers = 64
 
   func connect(_ job: inout Job) {
+    var options = options
+    if !job.user.isEmpty, job.user != connection.usualAccount {
+      options.removeAll { $0.key == "become" }
+      if job.user != options.value(of: "user") { options.append(Label("become", job.user)) }
+    }
     // The host's options select the user. A lease's user would apply to the launcher's own process.
     (job.launcher, job.launcherOptions, job.user) = (connection.launcher, options, "")
     guard !connection.secret.isEmpty else { return }
@@ -67,8 +82,6 @@ struct AddedHost: Sendable {
       Bytes($0.utf8)
     }
   }
-
-  var address: SSHAddress? { SSHAddress(launcher: connection.launcher, options) }
 
   /// An unchanged host key shows that a new address belongs to the same machine.
   func isSameMachine(as other: AddedHost) -> Bool {
@@ -87,6 +100,7 @@ struct AddedHost: Sendable {
     }
     record.id(status.test)
     record.text(status.error)
+    if !status.hostKey.isEmpty { record.text(status.hostKey) }
     return record.bytes
   }
 
@@ -99,9 +113,17 @@ struct AddedHost: Sendable {
     let times = (0..<3).map { _ in record.time() }.map { $0 == .epoch ? nil : $0 }
     let status = Status(
       added: added, awaySince: times[0], nextTest: times[1], lastTest: times[2], test: record.id(),
-      error: record.text())
+      error: record.text(), hostKey: record.isAtEnd ? "" : record.text())
     guard !record.isDamaged, let host = try? AddedHost(request, status) else { return nil }
     self = host
+  }
+}
+
+extension HostConnection {
+  /// The account of a job that names no user. It is empty if the worker's SSH configuration decides.
+  var usualAccount: String {
+    let become = options.value(of: "become")
+    return become.isEmpty ? options.value(of: "user") : become
   }
 }
 

@@ -18,7 +18,7 @@ extension StateMachine {
     (host.createTime, host.connection) = (added.status.added, added.connection)
     host.connectionTest = ConnectionTest(
       execution: Rendering.text(added.status.test), endTime: added.status.lastTest,
-      error: Rendering.problem(of: added, in: self) ?? "")
+      error: Rendering.problem(of: added, in: self) ?? "", hostKey: added.status.hostKey)
   }
 }
 
@@ -58,7 +58,8 @@ extension Rendering {
 
   static func words(forAddedHost gap: Requirements.Gap) -> String {
     switch gap {
-    case .user(let user): "does not run commands as user '\(user)': see its options user and become"
+    case .user(let user):
+      "does not run commands as user '\(user)': allow that account with --allow-user"
     case .launcher(let name):
       "has its own launcher, so a job there cannot use the launcher '\(name)'"
     case .feature(let feature) where feature != .commands:
@@ -78,9 +79,20 @@ extension Rendering {
         "jobs can read the key: once none needs it, run 'clusterctl secret update \(key.name) --no-jobs'"
       )
     }
-    if !machine.sessions(onHost: host.name).isEmpty {
+    if !machine.sessions(onHost: host.name).isEmpty, !machine.hasOwnWorker(host: host.name) {
       warnings.append("host '\(host.name)' also has a worker, which counts as the same machine")
     }
     return warnings
+  }
+
+  static func warnings(aboutKeeping host: String, without labels: [Label], _ machine: StateMachine)
+    -> [String]
+  {
+    guard machine.version.follows(.oneHostPerMachine) else { return [] }
+    let lost = labels.isEmpty ? "" : " and the labels " + labels.map(\.key).joined(separator: ", ")
+    return [
+      "host '\(host)' has lost its connection\(lost), but its worker still runs jobs: to remove the "
+        + "host, stop the worker and run 'clusterctl host forget \(host)'"
+    ]
   }
 }

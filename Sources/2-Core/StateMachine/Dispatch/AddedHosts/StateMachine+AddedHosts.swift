@@ -19,7 +19,10 @@ extension StateMachine {
     _ request: AddHostRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try check(request)
-    if hasOwnWorker(host: request.host) { throw .host(HostRefusal(.hasOwnWorker, request.host)) }
+    let hasWorker = hasOwnWorker(host: request.host)
+    if hasWorker, !version.follows(.oneHostPerMachine) {
+      throw .host(HostRefusal(.hasOwnWorker, request.host))
+    }
     let old = hosts.added[request.host]
     var host = try AddedHost(request, old?.status ?? .init(added: time, awaySince: time))
     if let old, old.encoded() != host.encoded() {
@@ -27,7 +30,7 @@ extension StateMachine {
       guard old.destination == host.destination || attempts(onAddedHost: host.name).isEmpty else {
         throw .host(HostRefusal(.destinationInUse, host.name))
       }
-      if !old.isSameMachine(as: host),
+      if !hasWorker, !old.isSameMachine(as: host),
         let run = unfinishedRuns(on: host.name, includingHeld: true).first
       {
         throw .host(HostRefusal(.runInProgress, host.name, number: run.rawValue))
@@ -35,6 +38,7 @@ extension StateMachine {
       if old.destination != host.destination {
         (host.status.awaySince, host.status.lastTest) = (old.status.awaySince ?? time, nil)
       }
+      if old.address != host.address { host.status.hostKey = "" }
     } else if old == nil, hosts.added.all.count >= AddedHostTable.maxHosts {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }
@@ -43,11 +47,18 @@ extension StateMachine {
       if let key {
         _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
       }
-      startTest(of: &host, principal: command.principal, &output)
+      if hasWorker {
+        host.status.nextTest = nil
+        hosts.added.set(host, named: host.name, &output)
+      } else {
+        startTest(of: &host, principal: command.principal, &output)
+      }
+      passLabels(ofHost: host.name, &output)
+      shareMaintenance(with: host.name, &output)
     }
     return answer(output) {
       AddHostResponse(
-        testExecution: request.validateOnly ? "" : host.status.test.text,
+        testExecution: request.validateOnly || hasWorker ? "" : host.status.test.text,
         warnings: Rendering.warnings(aboutAdding: host, reserving: key, in: self)
       ).encoded()
     }
@@ -82,6 +93,14 @@ extension StateMachine {
     if connection.options.contains(where: { $0.key == "key" }) {
       throw .exclusive("connection.options.key", other: "secret")
     }
+    guard connection.users.count <= AddedHost.maxUsers else {
+      throw .tooMany("connection.users", count: connection.users.count, maximum: AddedHost.maxUsers)
+    }
+    for user in connection.users {
+      if connection.launcher != "ssh" { throw .host(HostRefusal(.usersWithoutSSH, request.host)) }
+      if user.isEmpty { throw .badLaunch("connection.users", rule: .userName, text: user) }
+      if user != "*" { try LaunchCheck.user(user, "connection.users") }
+    }
     guard !connection.secret.isEmpty else { return }
     if let refusal = Names.refuse(secret: connection.secret, "connection.secret") { throw refusal }
     guard let secret = secrets[connection.secret] else {
@@ -93,6 +112,7 @@ extension StateMachine {
   mutating func removeAddedHost(_ name: String, _ output: inout ApplyOutput) {
     guard let host = hosts.added[name] else { return }
     hosts.added.set(nil, named: name, &output)
+    passLabels(ofHost: name, &output)
     sessions.placementsChanged()
     if let slot = executions.slot(of: host.status.test) { cancel(slot, .requested, &output) }
   }
@@ -108,7 +128,7 @@ extension StateMachine {
     if executions.slot(of: host.status.test).map({ executions[$0].phase }) != .waiting {
       let id = entry.nextID()
       var job = Job(name: OneOffJob.name(for: id), handler: Self.hostTestName)
-      (job.command, job.queue, job.priority) = (Self.bootProbe, Self.hostTestName, 1)
+      (job.command, job.queue, job.priority) = (bootProbe, Self.hostTestName, 1)
       job.timeouts = Timeouts(attempt: .minutes(2), startWithin: Self.oneOffStartLimit)
       job.retry = RetryPolicy(onLost: .fail)
       var new = NewExecution(
@@ -174,13 +194,15 @@ extension StateMachine {
       host.status.awaySince = last.outcome == .completed ? nil : host.status.awaySince ?? time
       (host.status.lastTest, host.status.error) = (time, last.error.prefix(bytes: 1_000))
     }
+    let report = last.outcome == .completed ? HostReport(result, at: version) : nil
+    if let key = report?.hostKey { host.status.hostKey = key }
     if last.outcome != .completed {
       let pause = TimeSpan.milliseconds((time - (host.status.awaySince ?? time)).milliseconds / 4)
       host.status.nextTest = time + min(max(pause, .seconds(10)), .minutes(15))
     }
     hosts.added.set(host, named: host.name, &output)
     sessions.placementsChanged()
-    guard last.outcome == .completed, let next = noteBoot(of: host, result, &output) else { return }
+    guard let report, let next = noteBoot(of: host, report, &output) else { return }
     host.status.nextTest = host.status.nextTest ?? next
     hosts.added.set(host, named: host.name, &output)
   }

@@ -20,11 +20,17 @@ extension StateMachine {
     }
   }
 
-  /// Returns the added hosts that match the selectors. A selector that even a host without a name or
-  /// labels would match, such as `role != db`, does not ask for any particular host, and selects none.
+  /// Returns the kind of a run on many hosts. With `ssh_hosts`, it also selects the unnamed added hosts.
+  func onManyHosts(_ kind: ReadyIndex.KindName, of version: Int32) -> ReadyIndex.KindName {
+    guard !hosts.added.all.isEmpty, jobs[version: version].definition.policy.reachesSSHHosts
+    else { return kind }
+    return kind.onEveryHost
+  }
+
+  /// Returns the added hosts that the selectors choose.
   func addedHosts(selectedBy kind: ReadyIndex.KindName, named name: String? = nil) -> [AddedHost] {
-    guard !hosts.added.all.isEmpty, let selectors = kind.requirements?.selectors,
-      selectors.contains(where: { !$0.matches(SessionState()) })
+    guard !hosts.added.all.isEmpty, kind.requirements?.selectsAddedHosts == true,
+      let selectors = kind.requirements?.selectors
     else { return [] }
     let named = (name ?? selectors.compactMap(\.onlyHost).last).map {
       hosts.added[$0].map { [$0] } ?? []
@@ -65,9 +71,12 @@ extension StateMachine {
   func standIn(_ session: SessionState, on host: AddedHost, for kind: ReadyIndex.KindName)
     -> SessionState?
   {
-    guard host.status.awaySince == nil || kind.isHostTest, serves(session, host) else { return nil }
+    guard host.status.awaySince == nil || kind.isHostTest, serves(session, host),
+      !isAboutToReboot(session)
+    else { return nil }
     var copy = session
     (copy.host, copy.labels, copy.isStandIn) = (host.name, host.identity.labels, true)
+    copy.hostLabels = []
     copy.capabilities = host.identity.capabilities
     copy.capabilities.features.removeAll {
       let isTrait = $0 == WorkerFeature.keepBackground.rawValue
@@ -112,7 +121,7 @@ extension StateMachine {
 
   /// Returns the host on which an execution is running, or an empty string if it is waiting.
   func hostLabel(of slot: Int32) -> String {
-    let added = executions[slot].addedHost
+    let added = executions[slot].reboot?.host ?? executions[slot].addedHost
     return added.isEmpty ? host(ofSession: executions[slot].session) : added
   }
 
@@ -130,5 +139,16 @@ extension StateMachine {
     return executions[slot].launch.flatMap {
       $0.launcher == "ssh" ? $0.options.value(of: "host") : nil
     }
+  }
+}
+
+extension ReadyIndex.KindName {
+  private static let everyHost = try? PlacementRule(Placement(required: "host:*"))
+
+  /// The same work with a further selector, which asks for every host.
+  var onEveryHost: Self {
+    var kind = self
+    kind.requirements = .of(requirements, Self.everyHost)
+    return kind
   }
 }

@@ -77,9 +77,10 @@ extension StateMachine {
   }
 
   func work(on host: String, _ visibility: Visibility) -> [Host.Work] {
-    let slots =
-      unfinishedRuns(on: host).compactMap { executions.slot(of: $0) } + attempts(needing: host)
-    return slots.map { executions[$0] }.filter { visibility.shows(job: jobs[job: $0.job].id) }
+    let slots = ([host] + aliases(of: host).prefix(Self.maxNamesPerHost)).flatMap { name in
+      unfinishedRuns(on: name).compactMap { executions.slot(of: $0) } + attempts(needing: name)
+    }
+    return Set(slots).map { executions[$0] }.filter { visibility.shows(job: jobs[job: $0.job].id) }
       .sorted { $0.id < $1.id }.prefix(100).map { live in
         let start = live.phase == .running ? live.granted : flows[live.id]?.progress.began ?? time
         // A job's usual duration is that of its whole run.
@@ -99,8 +100,13 @@ extension StateMachine {
   public func waitingRuns(needing host: String, at now: Instant, for principal: String?)
     -> [ForecastResponse.Item]
   {
-    let (own, finishing) = (workers(onHost: host), Set(unfinishedRuns(on: host)))
-    func needsHost(_ slot: Int32) -> Bool {
+    let names = ([host] + aliases(of: host).prefix(8)).map {
+      ($0, workers(onHost: $0), Set(unfinishedRuns(on: $0)))
+    }
+    func needsHost(_ slot: Int32) -> Bool { names.contains { needs(slot, $0, $1, $2) } }
+    func needs(_ slot: Int32, _ host: String, _ own: [SessionState], _ finishing: Set<RecordID>)
+      -> Bool
+    {
       let live = executions[slot]
       guard live.phase == .waiting, !isHostTest(slot), !finishing.contains(enclosingRun(live.id))
       else { return false }

@@ -12,6 +12,14 @@ struct SSHAddress: Hashable, Sendable {
     host = Bytes(options.value(of: "host").utf8)
     route = [port.isEmpty ? "22" : port, options.value(of: "jump")].map { Bytes($0.utf8) }
   }
+
+  /// The address of a host that is reached under its own name.
+  init?(name: String) { self.init(launcher: "ssh", [Label("host", name)]) }
+
+  /// The host's name, unless the address has a port or a jump host of its own.
+  var plainName: String? {
+    route == [Bytes("22".utf8), []] ? String(decoding: host, as: UTF8.self) : nil
+  }
 }
 
 /// Applies a host's maintenance to the jobs that reach the host with an `ssh` launcher of their own.

@@ -18,36 +18,63 @@ extension StateMachine {
   mutating func drainHost(
     _ request: DrainHostRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let (name, old) = (request.host, hosts.maintenance[request.host])
-    try checkKnown(host: name)
+    try checkKnown(host: request.host)
     try Bounds.check(text: request.note, "note", StateMachine.maxAlertNote)
     let until = try checkedEnd(request.untilTime)
     let isPermanent = try checkedPermanence(request.permanent, until: until)
-    let count = hosts.maintenance.all.count
-    guard old != nil || count < Self.maxMaintenances else { throw .quota(.host, count: count) }
-    var new = old ?? HostMaintenance(id: entry.nextID(), host: name, start: time)
-    // A new silence must not make an absence that has been reported look resolved.
-    if new.until == nil, until != nil { new.start = time }
-    if isPermanent || until != nil {
-      (new.end, new.isPermanent) = (until ?? .distantFuture, isPermanent)
+    let names = [request.host] + aliases(of: request.host)
+    let (count, added) = (hosts.maintenance.all.count, names.count { hosts.maintenance[$0] == nil })
+    guard added == 0 || count + added <= Self.maxMaintenances else {
+      throw .quota(.host, count: count)
     }
-    (new.note, new.author) = (request.note.isEmpty ? new.note : request.note, command.principal)
-    // A host that does not return from its maintenance must be missed, instead of expiring.
-    if var record = hosts[name] {
-      record.listing?.isPermanent = true
-      record.listing?.expires = nil
-      hosts.put(record, named: name, &output)
+    guard added < 2 || entry.room > added + Self.margin else { throw .entryFull }
+    for name in names {
+      var new =
+        hosts.maintenance[name] ?? HostMaintenance(id: entry.nextID(), host: name, start: time)
+      // A new silence must not make an absence that has been reported look resolved.
+      if new.until == nil, until != nil { new.start = time }
+      if isPermanent || until != nil {
+        (new.end, new.isPermanent) = (until ?? .distantFuture, isPermanent)
+      }
+      (new.note, new.author) = (request.note.isEmpty ? new.note : request.note, command.principal)
+      begin(new, holdsSteps: request.holdSteps, &output)
     }
-    store(new, finishing: request.holdSteps ? [] : unfinishedRuns(on: name), &output)
-    silenceChanged(job: nil, host: name, &output)
-    return answer(output) { new.message.encoded() }
+    return answer(output) { hosts.maintenance[request.host]?.message.encoded() ?? [] }
+  }
+
+  private mutating func begin(_ new: HostMaintenance, holdsSteps: Bool, _ output: inout ApplyOutput)
+  {
+    keepListed(new.host, &output)
+    store(new, finishing: holdsSteps ? [] : unfinishedRuns(on: new.host), &output)
+    silenceChanged(job: nil, host: new.host, &output)
+  }
+
+  /// Makes sure that a host that does not return is missed, instead of expiring.
+  mutating func keepListed(_ name: String, _ output: inout ApplyOutput) {
+    guard var record = hosts[name] else { return }
+    record.listing?.isPermanent = true
+    record.listing?.expires = nil
+    hosts.put(record, named: name, &output)
+  }
+
+  /// Puts a host into the maintenance that another name of its machine is in.
+  mutating func shareMaintenance(with name: String, _ output: inout ApplyOutput) {
+    guard !hosts.maintenance.all.isEmpty, hosts.maintenance[name] == nil, entry.room > Self.margin,
+      var copy = aliases(of: name).compactMap({ hosts.maintenance[$0] }).first
+    else { return }
+    (copy.id, copy.host, copy.runs) = (entry.nextID(), name, [])
+    begin(copy, holdsSteps: false, &output)
   }
 
   mutating func resumeHost(
     _ request: ResumeHostRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try checkKnown(host: request.host)
-    guard endMaintenance(of: request.host, &output) else { throw .entryFull }
+    // If the entry is full, the repeated request ends the rest.
+    for name in aliases(of: request.host) + [request.host] where !endMaintenance(of: name, &output)
+    {
+      throw .entryFull
+    }
     return .success([])
   }
 

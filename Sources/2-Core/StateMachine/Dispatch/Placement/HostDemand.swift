@@ -35,7 +35,9 @@ extension StateMachine {
       let target = jobs[version: version].definition.policy.flow?.value.target ?? Target()
       let count = target.mode == .all ? .max : target.mode == .count ? Int(target.count) : outer
       func add(_ rule: PlacementRule?, _ count: Int) {
-        found.append(HostDemand(kind: jobs.kindName(version, queue, rule), hosts: count))
+        let kind = jobs.kindName(version, queue, rule)
+        found.append(
+          HostDemand(kind: count > 1 ? onManyHosts(kind, of: version) : kind, hosts: count))
       }
       if steps.isEmpty { add(rule, count) }
       for step in steps where visited > 0 || onlyStep ?? step.name == step.name {

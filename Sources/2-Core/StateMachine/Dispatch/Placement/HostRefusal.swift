@@ -25,6 +25,10 @@ public struct HostRefusal: Hashable, Sendable {
     case keyInUse = 24
     /// The run with the id `number` has steps left on the host `name`, whose machine would change.
     case runInProgress = 25
+    /// The host `name` allows further accounts, but its launcher cannot switch to them.
+    case usersWithoutSSH = 26
+    /// No host that a one-off command selects allows its user. `name` is the first of them.
+    case userNotAllowed = 27
   }
 
   public let rule: Rule
@@ -53,7 +57,9 @@ public struct HostRefusal: Hashable, Sendable {
     case .hostHasAttempts: (.failedPrecondition, .executionLive)
     case .alreadyAdded: (.alreadyExists, .alreadyExists)
     case .destinationInUse, .runInProgress: (.failedPrecondition, .executionLive)
-    case .hasOwnWorker, .adminOnlyKey, .keyInUse: (.failedPrecondition, .fieldInvalid)
+    case .usersWithoutSSH: (.invalidArgument, .fieldInvalid)
+    case .hasOwnWorker, .adminOnlyKey, .keyInUse, .userNotAllowed:
+      (.failedPrecondition, .fieldInvalid)
     case .otherAttempt: (.failedPrecondition, .versionMismatch)
     }
   }

@@ -89,14 +89,17 @@ extension StateMachine {
       if sessions[index].silentSince == nil { host.capacity &+= sessions[index].capacity }
     }
     host.softwareVersion = workers.last?.version ?? ""
-    host.labels = workers.last?.labels ?? []
+    host.labels = workers.last?.allLabels ?? []
+    if version.follows(.oneHostPerMachine) { host.definition = hosts.added[entry.name]?.definition }
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last
     host.createTime = entry.listing?.joined ?? workers.first?.opened
     if let added = connectedHost(entry.name) { describe(added, remote: remote, in: &host) }
     host.maintenance = hosts.maintenance[entry.name]?.message
-    host.drained =
-      hosts.maintenance.availability(of: entry.name) == .closed
-      && attempts(needing: entry.name, remote: remote).isEmpty
+    func isDrained(_ name: String) -> Bool {
+      hosts.maintenance.availability(of: name) == .closed
+        && attempts(needing: name, remote: remote).isEmpty
+    }
+    host.drained = isDrained(entry.name) && aliases(of: entry.name).allSatisfy(isDrained)
     return host
   }
 
@@ -112,6 +115,7 @@ extension StateMachine {
     }
     var host = message(of: entry, remote: remoteAttempts)
     host.work = work(on: name, visibility)
+    host.aliases = Array(aliases(of: name).prefix(Self.maxNamesPerHost))
     let own = workers(onHost: name)
     let visible = jobs.order.filter { job in
       isListed(job, in: "", visibility)
@@ -167,7 +171,7 @@ extension StateMachine {
         case "state": return .text(isOnline(host) ? "ONLINE" : "AWAY")
         case "maintenance": return .flag(hosts.maintenance[host.name] != nil)
         case "away_time": return awayTime(of: host).map { .time($0) } ?? .none
-        default: return label(field, workers(of: host).last?.labels ?? [])
+        default: return label(field, workers(of: host).last?.allLabels ?? [])
         }
       })
     let counts = [

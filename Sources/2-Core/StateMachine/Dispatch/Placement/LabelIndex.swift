@@ -11,7 +11,10 @@ struct LabelIndex: Sendable {
   }
 
   mutating func add(_ session: SessionState) {
-    for key in LabelIndex.keys(of: session) { sessions[key, default: []].append(session.id) }
+    for key in LabelIndex.keys(of: session) {
+      let index = sessions[key]?.lowerBound { $0 < session.id } ?? 0
+      sessions[key, default: []].insert(session.id, at: index)
+    }
   }
 
   mutating func remove(_ session: SessionState) {
@@ -29,6 +32,8 @@ struct LabelIndex: Sendable {
 
   private static func keys(of session: SessionState) -> Set<Hash128> {
     Set(
-      session.labels.map { key($0.key, $0.value) } + [key(SessionState.hostKey, session.hostLabel)])
+      session.allLabels.map { key($0.key, $0.value) } + [
+        key(SessionState.hostKey, session.hostLabel)
+      ])
   }
 }

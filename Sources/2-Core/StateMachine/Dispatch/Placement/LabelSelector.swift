@@ -42,6 +42,9 @@ public struct LabelSelector: Sendable {
     }.map(\.text)
   }
 
+  /// The keys of the labels that the selector tests.
+  var keys: [String] { filter.terms.map(\.field) }
+
   static func check(_ placement: Placement?, _ field: String) throws(Refusal) {
     _ = try PlacementRule(placement, field)
   }
@@ -59,7 +62,7 @@ public struct LabelSelector: Sendable {
   /// Returns whether a worker matches. A missing label counts as empty, and only whole numbers can
   /// be compared by order.
   func matches(_ session: borrowing SessionState) -> Bool {
-    let (labels, host, name) = (session.labels, session.hostLabel, session.name)
+    let (labels, host, name) = (session.allLabels, session.hostLabel, session.name)
     return filter.verdict { term in
       var value = term.field == SessionState.hostKey ? host : labels.value(of: term.field)
       if value.isEmpty, term.field == SessionState.nameKey { value = name }
@@ -73,6 +76,13 @@ extension SessionState {
   static let hostKey = "host"
   /// The key with which the placement of a step names the worker that has its workspace.
   static let nameKey = "carillon_workspace_worker"
+
+  /// The worker's own labels, after those of its host that they do not replace.
+  var allLabels: [Label] {
+    guard !hostLabels.isEmpty else { return labels }
+    let own = labels.map(\.key)
+    return hostLabels.filter { !own.hasBytes(of: $0.key) } + labels
+  }
 
   /// The value of the label `host`, which every worker has.
   public var hostLabel: String {

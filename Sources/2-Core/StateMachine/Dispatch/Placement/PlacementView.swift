@@ -126,7 +126,8 @@ extension Rendering {
     let names = Set(
       machine.sessions.sessions.prefix(16).filter { $0.silentSince == nil }.map(\.hostLabel)
     ).union(added.prefix(6).map(\.name)).sorted()
-    let join = "; to add a host, run 'clusterctl worker join-command'"
+    let other = machine.version.follows(.oneHostPerMachine) ? " or 'clusterctl host add'" : ""
+    let join = "; to add a host, run 'clusterctl worker join-command'" + other
     guard !names.isEmpty else { return join }
     let isCut = names.count > 5 || machine.sessions.sessions.count > 16
     return " (connected hosts: \(names.prefix(5).joined(separator: ", "))\(isCut ? " …" : ""))"

@@ -23,6 +23,7 @@ final class Requirements: Sendable, Hashable {
     var launchers: [String] = []
     var addresses: [SSHAddress] = []
     var hasBackground = false
+    var reachesSSHHosts = false
     /// The job's placement rule, followed by the execution's.
     var rules: [PlacementRule] = []
   }
@@ -66,8 +67,10 @@ final class Requirements: Sendable, Hashable {
     {
       parts.features.append(.launch)
     }
-    parts.hasBackground = job.keepBackground || job.waitForBackground
-    if job.keepBackground { parts.features.append(.keepBackground) }
+    let keepsBackground = job.keepBackground || steps.contains(where: \.keepBackground)
+    parts.hasBackground = keepsBackground || job.waitForBackground
+    parts.reachesSSHHosts = job.runsCommands && job.withEditionDefaults.sshHosts == true
+    if keepsBackground { parts.features.append(.keepBackground) }
     if !job.successExitCodes.isEmpty { parts.features.append(.successExitCodes) }
     if job.reuse { parts.features.append(.reuse) }
     if job.workspace { parts.features.append(.workspace) }
@@ -98,6 +101,13 @@ final class Requirements: Sendable, Hashable {
   var isCommand: Bool { parts.features.first == .commands }
   var needsSecrets: Bool { parts.features.contains(.secrets) }
   var needsWorkspace: Bool { parts.features.contains(.workspace) }
+
+  /// Whether a selector asks for particular hosts. One that even a host without a name or labels would
+  /// match, such as `role != db`, only excludes.
+  var namesHosts: Bool { selectors.contains { !$0.matches(SessionState()) } }
+
+  /// Whether the work may run on the added hosts that match its selectors.
+  var selectsAddedHosts: Bool { parts.reachesSSHHosts && !selectors.isEmpty || namesHosts }
 
   /// Whether the job's users care which host it runs on.
   var concernsHost: Bool { isCommand || !parts.rules.isEmpty }

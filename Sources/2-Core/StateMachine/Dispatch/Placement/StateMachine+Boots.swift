@@ -57,25 +57,28 @@ extension StateMachine {
     return jobs.kindName(current, jobs[version: current].queue, nil)
   }
 
-  /// The command of a connection test. Its result is the host's boot ID and its uptime in seconds.
-  static let bootProbe =
-    "(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime"
-    + #" && echo "\"$b ${u%%.*}\"" >&3) || true"#
+  /// The command of a connection test. Its result is a `HostReport`.
+  var bootProbe: String {
+    let key = version.follows(.oneHostPerMachine) ? " $\(AddedHost.hostKeyVariable)" : ""
+    return "(read b </proc/sys/kernel/random/boot_id && read u </proc/uptime"
+      + #" && echo "\"$b ${u%%.*}\#(key)\"" >&3) || true"#
+  }
 
   /// Starts an added host's boot jobs, and returns when to look for its next boot, if any job needs that.
-  mutating func noteBoot(of host: AddedHost, _ result: Bytes, _ output: inout ApplyOutput)
+  mutating func noteBoot(of host: AddedHost, _ report: HostReport, _ output: inout ApplyOutput)
     -> Instant?
   {
-    let words = result.split { " \"\n".utf8.contains($0) }
-    let kinds = jobs.order.compactMap(bootKind(of:))
-    guard words.count == 2, let uptime = UInt32(String(decoding: words[1], as: UTF8.self)),
-      !hasOwnWorker(host: host.name)
-    else { return nil }
-    let booted = max(time - TimeSpan.seconds(Int64(uptime)), .epoch)
-    if let plan = try? planBoot(Bytes(words[0]), at: booted, of: host.identity) {
+    guard !hasOwnWorker(host: host.name) else { return nil }
+    let booted = max(time - report.uptime, .epoch)
+    if let plan = try? planBoot(report.bootID, at: booted, of: host.identity) {
       start(plan, &output)
     }
-    let isNeeded = kinds.contains { !addedHosts(selectedBy: $0, named: host.name).isEmpty }
+    if noteBoot(report.bootID, at: booted, onHost: host.name, &output) {
+      return time + Self.rebootPollInterval
+    }
+    let isNeeded = jobs.order.compactMap(bootKind(of:)).contains {
+      !addedHosts(selectedBy: $0, named: host.name).isEmpty
+    }
     // Each test is an execution, so a large fleet is limited to about one test per second.
     return isNeeded ? time + .seconds(Int64(max(300, hosts.added.all.count))) : nil
   }

@@ -38,7 +38,8 @@ extension StateMachine {
     // A session that is still being opened has no opening time yet.
     let joined = session.opened == .epoch ? time : session.opened
     listing = listing ?? HostRecord.Listing(name: session.hostLabel, joined: joined)
-    if session.hasNamedHost { listing?.isPermanent = true }
+    let isAdded = version.follows(.oneHostPerMachine) && hosts.added[session.hostLabel] != nil
+    if session.hasNamedHost || isAdded { listing?.isPermanent = true }
     listing?.expires = nil
     return listing
   }
@@ -97,8 +98,14 @@ extension StateMachine {
     }
     guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
+    let labels = labels(ofHost: name)
     removeAddedHost(name, &output)
-    if stays { return answer(output) { ForgetHostResponse().encoded() } }
+    if stays {
+      return answer(output) {
+        ForgetHostResponse(warnings: Rendering.warnings(aboutKeeping: name, without: labels, self))
+          .encoded()
+      }
+    }
     for worker in workers { endIfSilentAndIdle(worker.id, &output) }
     if notificationState.silences.find(host: name) != nil || hosts.maintenance[name]?.until != nil {
       // The finding would otherwise outlast the silence by minutes, and be announced.

@@ -13,6 +13,8 @@ struct LaunchRecord: Hashable, Sendable {
   var isOrphan = false
   /// Whether `run` had ended before the attempt became an orphan.
   var hasEnded = false
+  /// The recorded key of the added host when the attempt started.
+  var hostKey = ""
 
   func has(_ trait: LauncherName.Trait) -> Bool { traits.contains(trait.rawValue) }
 
@@ -31,7 +33,8 @@ struct LaunchRecord: Hashable, Sendable {
     record.text(launcher)
     record.labels(options)
     record.texts(traits)
-    record.byte((isOrphan ? 1 : 0) | (hasEnded ? 2 : 0))
+    record.byte((isOrphan ? 1 : 0) | (hasEnded ? 2 : 0) | (hostKey.isEmpty ? 0 : 4))
+    if !hostKey.isEmpty { record.text(hostKey) }
   }
 
   static func read(from record: inout RecordReader) -> LaunchRecord {
@@ -40,6 +43,7 @@ struct LaunchRecord: Hashable, Sendable {
       traits: record.texts())
     let marks = record.byte()
     (launch.isOrphan, launch.hasEnded) = (marks & 1 != 0, marks & 2 != 0)
+    if marks & 4 != 0 { launch.hostKey = record.text() }
     return launch
   }
 }
@@ -56,6 +60,8 @@ extension LauncherName {
   static let endsPrefix = "ends-"
   /// The reason with which a worker reports that it has stopped a lost worker's attempt.
   static let stopConfirmed = "STOP_CONFIRMED"
+  /// The reason with which a worker reports that a launcher was interrupted from outside.
+  static let interrupted = "INTERRUPTED"
 
   static func traitPrefix(of name: String) -> String { name + "/" }
 

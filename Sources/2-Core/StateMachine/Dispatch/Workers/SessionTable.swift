@@ -25,6 +25,8 @@ public struct SessionState: Sendable, Hashable {
   /// module. An empty list allows any handler.
   public internal(set) var handlers: [String] = []
   public internal(set) var labels: [Label] = []
+  /// The labels with which the worker's host was added. Stored from machine version 12 on.
+  var hostLabels: [Label] = []
   /// The kinds of isolation that the worker's host enforces.
   public internal(set) var isolation: [String] = []
   /// The runtimes whose functions the worker can call, as the worker reported them.
@@ -60,11 +62,13 @@ public struct SessionState: Sendable, Hashable {
     record.time(opened)
     record.number(UInt64(capacity))
     let hasOrder = drain != DrainOrder()
-    let marks: UInt8 = (isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4)
+    var marks: UInt8 = (isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4)
+    if !hostLabels.isEmpty { marks |= 0x20 }
     record.byte(marks | availability.rawValue << 3 | (silentSince == nil ? 0 : 0x80))
     if let silentSince { record.time(silentSince) }
     if hasOrder { drain.write(to: &record) }
     if !builds.isEmpty { builds.write(to: &record) }
+    if !hostLabels.isEmpty { record.labels(hostLabels) }
     record.number(queues.count)
     for queue in queues { record.text(queue) }
     record.number(handlers.count)
@@ -95,6 +99,7 @@ public struct SessionState: Sendable, Hashable {
     if marks & 0x80 != 0 { silentSince = record.time() }
     if marks & 2 != 0 { drain = DrainOrder(from: &record) }
     if marks & 4 != 0 { builds = HandlerBuilds(from: &record) }
+    if marks & 0x20 != 0 { hostLabels = record.labels() }
     for _ in 0..<record.items() { queues.append(record.text()) }
     for _ in 0..<record.items() { handlers.append(record.text()) }
     for _ in 0..<record.items() { labels.append(Label(record.text(), record.text())) }
@@ -118,6 +123,8 @@ struct SessionTable: Sendable {
   var suspects = SuspectTable()
   /// The executions with `LaunchRecord.isOrphan`. The set is rebuilt at load time.
   var orphans: Set<RecordID> = []
+  /// The executions with `LiveExecution.reboot`. The set is rebuilt at load time.
+  var rebooting: Set<RecordID> = []
 
   init() {}
 
@@ -158,6 +165,16 @@ struct SessionTable: Sendable {
   ) {
     for index in indexes {
       self[index].availability = availability
+      output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
+    }
+    revision += 1
+  }
+
+  mutating func set(hostLabels: [Label], at indexes: [Int], _ output: inout ApplyOutput) {
+    for index in indexes {
+      byLabel.remove(sessions[index])
+      self[index].hostLabels = hostLabels
+      byLabel.add(sessions[index])
       output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
     }
     revision += 1

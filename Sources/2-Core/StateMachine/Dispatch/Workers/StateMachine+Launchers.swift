@@ -41,7 +41,8 @@ extension StateMachine {
     let halves = [generator.next(), generator.next() ^ (time - .epoch).microseconds.magnitude]
     executions[slot].launch = LaunchRecord(
       id: halves.map { String($0 | 1 << 63, radix: 16) }.joined(), launcher: job.launcher,
-      options: job.launcherOptions, traits: sessions[index].traits(ofLauncher: job.launcher))
+      options: job.launcherOptions, traits: sessions[index].traits(ofLauncher: job.launcher),
+      hostKey: hosts.added[executions[slot].addedHost]?.status.hostKey ?? "")
   }
 
   /// Returns how long the cluster keeps the attempt's lease after its session's time to live.
@@ -87,6 +88,21 @@ extension StateMachine {
     endAttempt(
       slot, attempt, retryAfter: retryAfter, isFinal: isFinal,
       reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
+  }
+
+  /// Handles a launcher that was interrupted from outside like a lost worker, if the job allows that.
+  mutating func endInterruptedLaunch(
+    _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
+  ) {
+    var job = jobs[version: executions[slot].version].definition.message
+    if executions[slot].options.attempts?.retry?.onLost == .repeat {
+      job.retry.orEmpty.onLost = .repeat
+    }
+    if job.withEditionDefaults.interruptionUsesRetry == true {
+      endWithUnknownOutcome(slot, attempt, &output)
+    } else {
+      endLost(slot, attempt, waits: true, &output)
+    }
   }
 
   /// Keeps waiting for the report of an attempt whose end is overdue. Every running execution needs a

@@ -6,6 +6,7 @@ extension StateMachine {
   func lease(_ execution: RecordID, _ token: RecordID, _ session: RecordID) -> Int32? {
     guard let slot = executions.slot(of: execution), executions[slot].phase == .running,
       executions[slot].token == token || mutations.contains(.takesOldTokens),
+      sessions.rebooting.isEmpty || !executions[slot].awaitsReboot,
       session == .none || session == executions[slot].session
         || mutations.contains(.takesOldTokens)
     else { return nil }
@@ -17,6 +18,7 @@ extension StateMachine {
     for pair in command.pairs {
       guard entry.room > StateMachine.margin else { break }
       guard let (slot, sessionIndex) = find(pair) else { continue }
+      if !hosts.added.all.isEmpty, postponeReboot(slot, at: sessionIndex, &output) { continue }
       grant(slot, sessionIndex, &output)
     }
     return .success([])
@@ -63,7 +65,10 @@ extension StateMachine {
     if hasGates(slot) { passGates(slot, &output) }
     touch(before.job)
     setEndTimer(slot)
-    if jobs[version: version].describesProcess { recordLaunch(slot, on: index) }
+    if jobs[version: version].describesProcess {
+      recordLaunch(slot, on: index)
+      expectReboot(slot, at: index)
+    }
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
     if output.wantsGrants || before.schedule != .none {
       output.leaderEffects.append(.granted(makeGrant(slot)))
@@ -149,6 +154,11 @@ extension StateMachine {
     var job = process(of: slot, version: executions[slot].version)
     // A worker of release 0.3.0 does not set the variable itself. `Lease.host` overrides this value.
     job.environment.append(Label(Lease.hostVariable, remote ?? hostLabel(of: slot)))
+    if job.launcher == "ssh", version.follows(.oneHostPerMachine),
+      case let key = isHostTest(slot) ? "?" : executions[slot].launch?.hostKey ?? "", !key.isEmpty
+    {
+      job.environment.append(Label(AddedHost.hostKeyVariable, key))
+    }
     return job
   }
 
@@ -159,7 +169,7 @@ extension StateMachine {
     for lease in command.leases {
       guard entry.room > StateMachine.margin else { break }
       guard let slot = executions.slot(of: lease.execution), executions[slot].phase == .running,
-        executions[slot].token == lease.token
+        executions[slot].token == lease.token, !executions[slot].awaitsReboot
       else { continue }
       takeBack(slot, &output)
     }

@@ -31,7 +31,8 @@ extension StateMachine {
         retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
       return result(of: report.execution)
     }
-    guard report.events.isEmpty, report.followUps.isEmpty, flows.isEmpty else {
+    guard report.events.isEmpty, report.followUps.isEmpty, flows.isEmpty, sessions.rebooting.isEmpty
+    else {
       return try completeWithSuccessors(report, at: slot, session: session, &output)
     }
     let attempt = record(
@@ -65,7 +66,10 @@ extension StateMachine {
     entry.completing = nil
     let attempt = record(
       of: slot, .completed, by: .complete, exitCode: report.exitCode, details: report.details)
-    let waits = waitForChildren(slot, attempt, adding: followUps, &output)
+    let result = FailureResult(bytes: report.result, contentType: report.contentType)
+    let waits =
+      waitForChildren(slot, attempt, adding: followUps, &output)
+      || awaitReboot(slot, after: attempt, result: result, &output)
     if !waits {
       finish(
         slot, .completed, last: attempt, result: report.result, contentType: report.contentType,
@@ -123,6 +127,9 @@ extension StateMachine {
       return result(of: report.execution)
     }
     if failIfRejected(slot, attempt, &output) { return result(of: report.execution) }
+    if attempt.mayBeEndedByShutdown, awaitReboot(slot, after: attempt, &output) {
+      return result(of: report.execution)
+    }
     // Workers of release 0.4.0 omit `final` after a rejection, and for a result above their own limit.
     let isFinal =
       report.isFinal || executions[slot].rejection?.kind == .finalFailure
@@ -144,6 +151,10 @@ extension StateMachine {
     where executions[slot].launch != nil
       && ["DISCONNECTED", "OUTCOME_UNKNOWN"].contains(report.details.reason):
       endWithUnknownOutcome(slot, attempt, retryAfter: report.retryAfter, isFinal: isFinal, &output)
+    case .lost
+    where executions[slot].launch != nil && report.details.reason == LauncherName.interrupted
+      && version.follows(.outsideInterruptions):
+      endInterruptedLaunch(slot, attempt, &output)
     case .lost where report.details.reason == LauncherName.stopConfirmed && hasCommandEnded(slot):
       endWithUnknownOutcome(slot, attempt, &output)
     case .none, .completed, .failed, .timeout, .cancelled, .snoozed:

@@ -52,9 +52,11 @@ extension StateMachine {
       }
     }
     session.principal = command.principal
+    session.hostLabels = labels(ofHost: session.hostLabel)
     let boot = try planBoot(of: session)
     let id = try openSession(session, principal: command.principal, &output)
     if let boot { start(boot, &output) }
+    noteBoots(onHost: session.hostLabel, &output)
     return answer(output) {
       var welcome = Welcome(session: id.text, ttl: settings.ttl)
       welcome.killGrace = settings.killGracePeriod
@@ -76,6 +78,7 @@ extension StateMachine {
     sessions.set(capabilities, at: index)
     output.put(Keys.key(.session, session.id), session.encoded())
     if let boot { start(boot, &output) }
+    noteBoots(onHost: session.hostLabel, &output)
     return .success([])
   }
 

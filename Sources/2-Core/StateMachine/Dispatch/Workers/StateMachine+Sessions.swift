@@ -92,6 +92,10 @@ extension StateMachine {
         .leaseEnded(session: session.id, execution: id, token: executions[slot].token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, attempt, &output)
+      } else if executions[slot].token.rawValue <= lastGrant,
+        awaitReboot(slot, after: attempt, &output)
+      {
+        continue
       } else if outcome == .lost, hasCommandEnded(slot) {
         endWithUnknownOutcome(slot, attempt, &output)
       } else if outcome == .lost {

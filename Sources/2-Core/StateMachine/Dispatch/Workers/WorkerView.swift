@@ -97,7 +97,7 @@ extension Rendering {
     worker.isolation = session.isolation
     if session.capabilities != Capabilities() { worker.capabilities = session.capabilities }
     worker.createTime = session.opened
-    worker.labels = session.labels
+    worker.labels = session.allLabels
     worker.creator = session.principal
     worker.host = session.host
     worker.process = session.process
@@ -121,7 +121,7 @@ extension StateMachine {
         case "draining": return .flag(session.isOutOfService)
         case "create_time": return .time(session.opened)
         case "labels.host": return .text(session.hostLabel)
-        default: return label(field, session.labels)
+        default: return label(field, session.allLabels)
         }
       })
     return .answer(

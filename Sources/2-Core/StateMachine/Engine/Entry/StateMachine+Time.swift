@@ -143,6 +143,8 @@ extension StateMachine {
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
       } else if execution.phase == .waiting {
         finish(item.slot, .expired, &output)
+      } else if execution.awaitsReboot {
+        endRebootWait(item.slot, &output)
       } else if execution.rejection != nil {
         takeBack(item.slot, &output)
       } else if execution.cancelling == nil {

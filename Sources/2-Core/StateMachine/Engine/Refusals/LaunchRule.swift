@@ -35,4 +35,6 @@ public enum LaunchRule: UInt8, Hashable, Sendable, CaseIterable {
   case unknownEdition = 64
   /// The job's edition requires each cleanup step to say what it undoes.
   case cleanupWithoutUndoes = 65
+  case rebootWithoutCommand = 66
+  case rebootWithLauncher = 67
 }

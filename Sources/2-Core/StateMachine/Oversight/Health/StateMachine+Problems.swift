@@ -136,7 +136,9 @@ extension StateMachine {
       // A lost worker has stopped retrying a failed stop, so its loss is the problem to report, unless
       // another worker has taken over.
       let silentSince = session.flatMap { sessions[$0].silentSince }
-      if silentSince == nil || live.launch?.isOrphan == true, let since = live.stopFailure?.since {
+      if silentSince == nil || live.launch?.isOrphan == true, !live.isCutOffByReboot,
+        let since = live.stopFailure?.since
+      {
         found.append(
           JobProblem(
             reason: .stopFailed, since: since, begins: since, grace: StateMachine.silenceGrace,

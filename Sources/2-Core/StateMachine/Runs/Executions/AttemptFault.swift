@@ -12,6 +12,8 @@ public enum AttemptFault: Hashable, Sendable {
   case logTooLarge(max: UInt64)
   /// An operator ended the attempt without its worker.
   case abandoned(by: String, reason: String)
+  /// The command was expected to reboot its host, but the host has not come back with a new boot ID.
+  case noReboot
 
   /// A bit in the attempt's outcome byte. If it is set, a fault is stored instead of the worker's
   /// error.
@@ -22,6 +24,7 @@ public enum AttemptFault: Hashable, Sendable {
     case .timeout: record.byte(1)
     case .endNotReported: record.byte(2)
     case .leaseDropped: record.byte(20)
+    case .noReboot: record.byte(21)
     case .resultTooLarge(let bytes, let maximum):
       record.byte(3)
       record.number(bytes)
@@ -43,6 +46,7 @@ public enum AttemptFault: Hashable, Sendable {
     case 1: self = .timeout
     case 2: self = .endNotReported
     case 20: self = .leaseDropped
+    case 21: self = .noReboot
     case 3: self = .resultTooLarge(bytes: record.number(), maximum: record.number())
     case 4: self = .logTooLarge(max: record.number())
     case 10: self = .abandoned(by: record.text(), reason: record.text())

@@ -23,6 +23,7 @@ extension Rendering {
     if let index = machine.sessions.index(of: live.session) {
       execution.worker = machine.sessions[index].name
     }
+    if let ended = live.reboot?.attempt { execution.worker = ended.worker }
     if live.phase == .running {
       execution.attempts = [running(live, worker: execution.worker)]
       execution.attempts[0].handlerVersion = machine.handlerVersion(of: slot)
@@ -61,7 +62,8 @@ extension Rendering {
     if live.phase == .running {
       execution.startTime = live.granted
       execution.reportError = live.rejection?.message ?? ""
-      execution.stopError = live.stopFailure?.error ?? ""
+      execution.awaitingReboot = live.awaitsReboot || live.isCutOffByReboot
+      execution.stopError = live.isCutOffByReboot ? "" : live.stopFailure?.error ?? ""
       if live.progress > 0 || !live.progressMessage.isEmpty {
         execution.progress = ExecutionProgress(
           percent: UInt32(live.progress), message: live.progressMessage)
@@ -151,6 +153,7 @@ extension Rendering {
     case .timeout: "the attempt ran into its timeout"
     case .endNotReported: "the worker did not report the end in time"
     case .leaseDropped: "the worker dropped the lease without a report: see the worker's own log"
+    case .noReboot: "the host has not come back with a new boot ID in time"
     case .logTooLarge(let max): "OUTPUT_LIMIT: its log may have \(max) bytes, and it wrote more"
     case .abandoned(let principal, let reason):
       "the attempt was abandoned by '\(principal)'" + (reason.isEmpty ? "" : ": \(reason)")

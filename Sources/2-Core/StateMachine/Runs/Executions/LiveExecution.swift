@@ -133,6 +133,11 @@ struct LiveExecution: Sendable, Hashable {
     get { rare?.value.launch?.value }
     set { change(isSet: newValue != nil) { $0.launch = newValue.map(Boxed.init) } }
   }
+  /// Set only while an attempt that expects a reboot is running.
+  var reboot: ExpectedReboot? {
+    get { rare?.value.reboot?.value }
+    set { change(isSet: newValue != nil) { $0.reboot = newValue.map(Boxed.init) } }
+  }
 
   /// The added host on which the attempt runs. It is empty for an attempt on its worker's own host.
   var addedHost: String {
@@ -254,6 +259,7 @@ struct LiveExecution: Sendable, Hashable {
     var progressMessage = ""
     var stopFailure: StopFailure?
     var launch: Boxed<LaunchRecord>?
+    var reboot: Boxed<ExpectedReboot>?
     var chain: [RecordID] = []
     var addedHost = ""
     var requeuedFrom = RecordID.none
@@ -341,7 +347,8 @@ struct LiveExecution: Sendable, Hashable {
       } else {
         let marks: UInt8 = (cancelNote == nil ? 0 : 0x80) | (stopFailure == nil ? 0 : 0x40)
         let remote: UInt8 = (launch == nil ? 0 : 0x20) | (addedHost.isEmpty ? 0 : 0x10)
-        record.byte((cancelling?.rawValue ?? 0) | marks | remote)
+        record.byte((cancelling?.rawValue ?? 0) | marks | remote | (reboot == nil ? 0 : 8))
+        reboot?.write(to: &record)
         if !addedHost.isEmpty { record.text(addedHost) }
         launch?.write(to: &record)
         if let stopFailure {
@@ -425,7 +432,8 @@ struct LiveExecution: Sendable, Hashable {
       live.granted = live.created + record.duration()
       live.deadline = live.granted + record.duration()
       let cancelling = record.byte()
-      live.cancelling = CancelReason(rawValue: cancelling & 0x0F)
+      live.cancelling = CancelReason(rawValue: cancelling & 0x07)
+      if cancelling & 0x08 != 0 { live.reboot = ExpectedReboot(from: &record) }
       if cancelling & 0x10 != 0 { live.addedHost = record.text() }
       if cancelling & 0x20 != 0 { live.launch = .read(from: &record) }
       if cancelling & 0x40 != 0 {

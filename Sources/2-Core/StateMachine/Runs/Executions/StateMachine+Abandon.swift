@@ -16,7 +16,8 @@ extension StateMachine {
       throw .host(HostRefusal(.otherAttempt, id.text, number: UInt64(before.attempt)))
     }
     var answered = Rendering.live(self, id)
-    guard request.force || isSilent(session: before.session) || before.stopFailure != nil else {
+    let isStranded = isSilent(session: before.session) || before.stopFailure != nil
+    guard request.force || isStranded || before.awaitsReboot else {
       throw .host(HostRefusal(.workerInContact, answered.worker))
     }
     guard entry.room >= 2 * StateMachine.margin else { throw .entryFull }

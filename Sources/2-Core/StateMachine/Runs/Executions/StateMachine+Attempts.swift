@@ -27,6 +27,7 @@ extension StateMachine {
     // session TTL.
     executions[slot].notBefore =
       max(executions[slot].deadline, time) + grace + settings.ttl
+    if executions[slot].awaitsReboot { executions[slot].notBefore = time }
     setEndTimer(slot)
     tellWorker(toEnd: slot, reason, grace: grace, &output)
   }
@@ -59,6 +60,18 @@ extension StateMachine {
   /// Removes the lease from its session and from the counters. The execution must be running.
   mutating func releaseLease(_ execution: LiveExecution) {
     precondition(execution.phase == .running, "\(execution.id) holds no lease to release")
+    leaveSession(execution)
+    if !sessions.rebooting.isEmpty, sessions.rebooting.remove(execution.id) != nil {
+      sessions.placementsChanged()
+    }
+    queues[execution.queue].running -= 1
+    counts.running -= 1
+    jobs[job: execution.job].running -= 1
+    if !execution.options.isEmpty { countRunning(execution, -1) }
+  }
+
+  @inline(__always)
+  mutating func leaveSession(_ execution: LiveExecution) {
     if let index = sessions.index(of: execution.session),
       let lease = sessions[index].leases.firstIndex(of: execution.id)
     {
@@ -67,10 +80,6 @@ extension StateMachine {
     }
     sessions.suspects.remove(execution)
     if !sessions.orphans.isEmpty { sessions.orphans.remove(execution.id) }
-    queues[execution.queue].running -= 1
-    counts.running -= 1
-    jobs[job: execution.job].running -= 1
-    if !execution.options.isEmpty { countRunning(execution, -1) }
   }
 
   /// Returns a running execution to the queue, where it waits until `notBefore`.
@@ -91,6 +100,7 @@ extension StateMachine {
     executions[slot].rejection = nil
     executions[slot].stopFailure = nil
     executions[slot].launch = nil
+    executions[slot].reboot = nil
     executions[slot].notBefore = max(notBefore, executions[slot].due)
     queues[executions[slot].queue].waiting += 1
     counts.waiting += 1

@@ -223,6 +223,7 @@ extension StateMachine {
       // Passing on `execution` would make the compiler copy it for waiting executions too.
       if execution.isSuspect { sessions.suspects.add(executions[slot]) }
       if executions[slot].launch?.isOrphan == true { sessions.orphans.insert(execution.id) }
+      if executions[slot].reboot != nil { sessions.rebooting.insert(execution.id) }
       if executions[slot].stopFailure != nil { countFreedSlots(of: execution.session) }
       if !execution.options.isEmpty { countRunning(executions[slot], 1) }
       setEndTimer(slot)

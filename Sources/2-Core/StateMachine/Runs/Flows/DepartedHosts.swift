@@ -31,6 +31,12 @@ struct DepartedHosts: Sendable {
     if hosts[HostTable.key(host)] != nil { set([], HostTable.key(host), &output) }
   }
 
+  mutating func set(hostLabels: [Label], of host: String, _ output: inout ApplyOutput) {
+    guard var workers = hosts[HostTable.key(host)] else { return }
+    for index in workers.indices { workers[index].session.hostLabels = hostLabels }
+    set(workers, HostTable.key(host), &output)
+  }
+
   mutating func add(_ session: SessionState, at time: Instant, _ output: inout ApplyOutput) {
     let key = Self.key(session)
     if hosts[key] == nil, hosts.count >= Self.maxHosts,

@@ -67,10 +67,12 @@ struct Flow: Sendable {
     /// The retries that a sub-flow has used, or `noRetries` once it has been cancelled. It is set from
     /// machine version 12 on.
     var retries = 0
+    /// The known hosts that a run on all hosts has left out. It is set from machine version 12 on.
+    var omitted: [OmittedHosts] = []
 
     fileprivate var hasVersion11Fields: Bool {
       held != HeldLimits() || !startedIn.isEmpty || line.variant != 0
-        || site != RunSite() || stop != nil || retries > 0
+        || site != RunSite() || stop != nil || retries > 0 || !omitted.isEmpty
     }
   }
 
@@ -160,7 +162,8 @@ extension Flow.Progress {
     for number in [line.variant, line.key, held.key] { record.number(number) }
     record.claims(held.pools)
     record.numbers(startedIn)
-    if retries > 0 { record.number(retries) }
+    if retries > 0 || !omitted.isEmpty { record.number(retries) }
+    if !omitted.isEmpty { omitted.write(to: &record) }
     return record.bytes
   }
 
@@ -184,6 +187,7 @@ extension Flow.Progress {
     (line.variant, line.key, held.key) = (record.number(), record.number(), record.number())
     (held.pools, startedIn) = (record.claims(), record.numbers())
     if !record.isAtEnd { retries = record.count() }
+    if !record.isAtEnd { omitted = .init(from: &record) }
   }
 }
 

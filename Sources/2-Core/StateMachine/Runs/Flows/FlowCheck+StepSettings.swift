@@ -17,6 +17,8 @@ extension FlowCheck {
     for (index, step) in job.steps.enumerated() {
       func key(_ name: String) -> String { field(path, index, name) }
       let options = isManifest ? "launcherOptions" : "launcher_options"
+      let reboot = isManifest ? "expectReboot" : "expect_reboot"
+      let background = isManifest ? "keepBackground" : "keep_background"
       _ = try Bounds.check(
         span: step.retryDelay, key(isManifest ? "retryDelay" : "retry_delay"), maxDuration)
       let reader = Reader(
@@ -33,7 +35,8 @@ extension FlowCheck {
       let settings = [
         ("secrets", step.secrets.isEmpty), ("user", step.user.isEmpty),
         ("environment", step.environment.isEmpty), ("launcher", step.launcher.isEmpty),
-        (options, step.launcherOptions.isEmpty),
+        (options, step.launcherOptions.isEmpty), (reboot, !step.expectReboot),
+        (background, !step.keepBackground),
       ]
       guard let (first, _) = settings.first(where: { !$1 }) else { continue }
       if step.runsJob { throw .flow(FlowRefusal(.needsCommand, key(first), names: [step.jobName])) }
@@ -47,6 +50,8 @@ extension FlowCheck {
       try LaunchCheck.secrets(of: own, key(step.secrets.isEmpty ? "environment" : "secrets"))
       try LauncherCheck.launcher(of: own, key("launcher"))
       try LauncherCheck.options(of: own, key(options))
+      try LaunchCheck.expectReboot(of: own, key(reboot))
+      if step.keepBackground { try LaunchCheck.keepBackground(of: own, key(background)) }
       if let name = own.variableNames.first(where: parameters.contains) {
         let setting = own.environment.contains { $0.key == name } ? "environment" : "secrets"
         throw .badLaunch(key(setting), rule: .parameterIsVariable, text: name)

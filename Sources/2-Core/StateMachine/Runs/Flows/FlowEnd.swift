@@ -19,32 +19,35 @@ struct FlowEnd: Sendable, Hashable {
   var site = RunSite()
   /// Whether this is a whole run on many hosts, of which all but one have completed.
   var lacksOneHost = false
+  var omitted: [OmittedHosts] = []
 
   func write(to record: inout RecordWriter) {
     let marks: UInt8 = (failedPart == nil ? 0 : 0x80) | (site == RunSite() ? 0 : 0x40)
-    record.byte(kind.rawValue | marks | (lacksOneHost ? 0x20 : 0))
+    record.byte(kind.rawValue | marks | (lacksOneHost ? 0x20 : 0) | (omitted.isEmpty ? 0 : 0x10))
     record.time(began)
     for number in [members, failures, bytes] { record.number(number) }
     record.texts(failed)
     record.texts(away)
     if let failedPart { record.blob(failedPart.encoded()) }
     if site != RunSite() { site.write(to: &record) }
+    if !omitted.isEmpty { omitted.write(to: &record) }
   }
 
   init(from record: inout RecordReader) {
     let mask = record.byte()
-    if let known = Flow.Kind(rawValue: mask & 0x1F) { kind = known } else { record.fail() }
+    if let known = Flow.Kind(rawValue: mask & 0x0F) { kind = known } else { record.fail() }
     (began, lacksOneHost) = (record.time(), mask & 0x20 != 0)
     (members, failures, bytes) = (record.count(), record.count(), record.count())
     (failed, away) = (record.texts(), record.texts())
     if mask & 0x80 != 0 { failedPart = try? FailedPart(decoding: record.blob()) }
     if mask & 0x40 != 0 { site = RunSite(from: &record) }
+    if mask & 0x10 != 0 { omitted = .init(from: &record) }
   }
 
   init(_ flow: Flow) {
     (kind, began, members) = (flow.source.kind, flow.progress.began, flow.members.count)
     let all = flow.members.causesOfFailure
-    (failures, site) = (all.count, flow.progress.site)
+    (failures, site, omitted) = (all.count, flow.progress.site, flow.progress.omitted)
     failed = all.filter { $0.reason != FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     away = all.filter { $0.reason == FlowReason.hostAway }.prefix(Self.maxNames).map(\.label)
     let size = flow.members.size

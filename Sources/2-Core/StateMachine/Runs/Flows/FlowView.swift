@@ -5,6 +5,7 @@ extension Rendering {
   static func fill(_ execution: inout Execution, _ flow: Flow) {
     let (plan, site) = (flow.source.options.plan, flow.progress.site)
     (execution.runHost, execution.lostHosts) = (site.host, site.lostHosts)
+    execution.omittedHosts = flow.progress.omitted
     execution.children = UInt32(flow.members.count + plan.count)
     execution.childrenOpen = UInt32(
       flow.members.count { !$0.isOver } + plan.count { !$0.hasCompleted })
@@ -17,6 +18,7 @@ extension Rendering {
   static func fill(_ execution: inout Execution, _ end: FlowEnd, _ ended: FinishedExecution) {
     execution.children = UInt32(clamping: end.members)
     (execution.runHost, execution.lostHosts) = (end.site.host, end.site.lostHosts)
+    execution.omittedHosts = end.omitted
     if end.kind != .children, end.began != .epoch {
       (execution.startTime, execution.duration) = (end.began, ended.ended - end.began)
     }

@@ -151,6 +151,12 @@ extension StateMachine {
     }
     if source.kind == .hosts {
       budget -= sessions.sessions.count / 20
+      if source.options.plan.isEmpty, let target = fixedDefinition(of: slot).options?.target,
+        case let omitted = omittedHosts(hostSearch(of: slot), target, besides: members),
+        !omitted.isEmpty
+      {
+        flows.update(id, &output) { $0.omitted = omitted }
+      }
       if members.isEmpty { return FlowReason.noHosts }
     }
     budget -= members.count / 10

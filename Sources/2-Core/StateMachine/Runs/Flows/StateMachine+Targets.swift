@@ -12,6 +12,8 @@ extension StateMachine {
   private struct TargetHost {
     var name: Bytes
     var isAway = true
+    /// Whether the host has been away for so long that the run does not wait for it.
+    var isAbsent = false
     var isPreferred = false
     var leases = 0
   }
@@ -21,6 +23,23 @@ extension StateMachine {
     var version: Int32
     var queue: Int32
     var placement: PlacementRule?
+    /// False if the search is for the hosts that could run a part without a target.
+    var isFleet = true
+  }
+
+  /// Returns the work that a search is for. Unnamed added hosts are included only if all the work that
+  /// would run there consists of commands.
+  func kind(of search: HostSearch) -> ReadyIndex.KindName {
+    let kind = jobs.kindName(search.version, search.queue, search.placement)
+    guard search.isFleet, case let wide = onManyHosts(kind, of: search.version), wide != kind
+    else { return kind }
+    let steps = jobs[version: search.version].definition.steps
+    let runsCommands = steps.allSatisfy { step in
+      !step.runsJob || !step.on.isEmpty
+        || demands(of: search.version, in: search.queue, search.placement, onlyStep: step.name)
+          .allSatisfy { $0.kind.requirements?.isCommand == true }
+    }
+    return runsCommands ? wide : kind
   }
 
   func hostSearch(of slot: Int32) -> HostSearch {
@@ -70,16 +89,17 @@ extension StateMachine {
     let job = jobs[job: jobs[version: search.version].job].name
     return kept
       + hosts.enumerated().map { index, host in
-        FlowMember(
+        let awaySince = host.isAbsent ? time - target.hostWait : host.isAway ? time : .epoch
+        return FlowMember(
           kind: .hosts, name: String(decoding: host.name, as: UTF8.self), job: job,
           wave: target.wave(ofHost: index, among: kept.count + hosts.count),
-          awaySince: host.isAway ? time : .epoch, inner: before[host.name]?.inner ?? [])
+          awaySince: awaySince, inner: before[host.name]?.inner ?? [])
       }
   }
 
   /// Returns whether a worker makes its host eligible. If all of a job's steps run other jobs, only
   /// the placement counts, because those jobs may need different workers of the host.
-  private func isEligible(_ session: SessionState, _ kind: ReadyIndex.KindName, version: Int32)
+  func isEligible(_ session: SessionState, _ kind: ReadyIndex.KindName, version: Int32)
     -> Bool
   {
     if let flow = jobs[version: version].definition.policy.flow?.value, !flow.steps.isEmpty,
@@ -91,7 +111,7 @@ extension StateMachine {
   }
 
   private func matchingHosts(_ search: HostSearch, _ target: Target) -> [Bytes: TargetHost] {
-    let kind = jobs.kindName(search.version, search.queue, search.placement)
+    let kind = kind(of: search)
     var hosts: [Bytes: TargetHost] = [:]
     func add(_ session: SessionState, isAway: Bool) {
       let name = Bytes(session.hostLabel.utf8)
@@ -112,17 +132,45 @@ extension StateMachine {
     for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
       add(session, isAway: true)
     }
-    for host in addedHosts(selectedBy: kind)
-    where target.mode == .all && isUnsuitable(host.name, kind, version: search.version) {
-      hosts[Bytes(host.name.utf8)] = TargetHost(name: Bytes(host.name.utf8))
+    guard target.mode == .all else { return hosts }
+    for name in unsuitableHosts(search).map({ Bytes($0.name.utf8) }) {
+      hosts[name] = TargetHost(name: name)
+    }
+    // A one-off command causes no alert about the hosts that it omits, so it fails there instead.
+    if target.seenWithin == nil, search.isFleet, version.follows(.namedOmissions),
+      isOneOff(job: jobs[version: search.version].job)
+    {
+      for name in knownHosts(thatLeft: search, unlistedAfter: time) where hosts[name] == nil {
+        hosts[name] = TargetHost(name: name, isAbsent: true)
+      }
     }
     return hosts
   }
 
-  /// Whether an added host cannot do the work, even when it is reachable. A run on all hosts fails there,
-  /// because it would otherwise report success for a host that it has left out.
+  /// Returns the added hosts that the selectors ask for, but that cannot do the work. A run on all hosts
+  /// fails there, because it would otherwise report success for a host that it has left out.
+  func unsuitableHosts(_ search: HostSearch) -> [AddedHost] {
+    guard !hosts.added.all.isEmpty,
+      case let kind = jobs.kindName(search.version, search.queue, search.placement),
+      let requirements = kind.requirements, requirements.namesHosts
+    else { return [] }
+    return hosts.added.all.filter { host in
+      ([host.identity] + workers(onHost: host.name).suffix(hasOwnWorker(host: host.name) ? 1 : 0))
+        .allSatisfy { worker in requirements.selectors.allSatisfy { $0.matches(worker) } }
+        && isUnsuitable(host.name, kind, version: search.version)
+    }
+  }
+
+  /// Whether an added host cannot do the work, even when it is reachable.
   private func isUnsuitable(_ host: String, _ kind: ReadyIndex.KindName, version: Int32) -> Bool {
-    connectedHost(host) != nil && !hasWorker(onHost: host, for: kind, version: version)
+    guard hosts.added[host] != nil else { return false }
+    // A worker declares no features while it starts.
+    guard
+      !hasOwnWorker(host: host)
+        || self.version.follows(.namedOmissions)
+          && workers(onHost: host).allSatisfy({ !$0.capabilities.features.isEmpty })
+    else { return false }
+    return !hasWorker(onHost: host, for: kind, version: version)
   }
 
   /// Returns whether a host has a worker for the work, even one that is away or draining.
@@ -136,7 +184,7 @@ extension StateMachine {
   /// Returns the known hosts from which a suitable worker has left. An unlisted host counts only if
   /// it left after `start`, and has not declared itself ephemeral.
   func knownHosts(thatLeft search: HostSearch, unlistedAfter start: Instant) -> Set<Bytes> {
-    let kind = jobs.kindName(search.version, search.queue, search.placement)
+    let kind = kind(of: search)
     let known =
       flows.departed.sessions(leftAfter: .epoch).filter { hosts[$0.hostLabel]?.listing != nil }
       + flows.departed.sessions(leftAfter: start).filter {

@@ -144,6 +144,9 @@ struct PlanWalk {
       : definition.policy.requests?.value.approval != nil && !live.options.isOwnPart
     if let target = part.target {
       (row.target, row.hostCount) = (target, UInt32(clamping: hosts.count))
+      if fleets <= Self.maxFleets {
+        row.omittedHosts = machine.omittedHosts(of: part, besides: hosts)
+      }
       row.hosts = hosts.prefix(Self.maxHostsOfPart).map {
         RunPlan.Host(
           name: $0.name, wave: UInt32(clamping: $0.wave), away: $0.awaySince != .epoch,

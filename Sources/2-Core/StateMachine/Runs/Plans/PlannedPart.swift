@@ -16,7 +16,9 @@ struct PlannedPart {
   var target: Target? { kind == .hosts ? options.target : nil }
 
   var hostSearch: StateMachine.HostSearch {
-    .init(version: execution.version, queue: execution.queue, placement: execution.placement)
+    .init(
+      version: execution.version, queue: execution.queue, placement: execution.placement,
+      isFleet: kind == .hosts)
   }
 }
 
@@ -75,6 +77,16 @@ extension StateMachine {
     }
     let all = flow.progress.hasMembers ? flow.members : plannedMembersByRules(of: slot, flow.source)
     return all.filter { !$0.isKept }
+  }
+
+  /// Returns the known hosts that a part with a target leaves out. A requeue keeps its earlier hosts.
+  func omittedHosts(of part: PlannedPart, besides hosts: [FlowMember]) -> [OmittedHosts] {
+    if part.slot != nil, let flow = flows[part.execution.id],
+      flow.progress.hasMembers || !flow.source.options.plan.isEmpty
+    {
+      return flow.progress.omitted
+    }
+    return omittedHosts(part.hostSearch, part.target ?? Target(), besides: hosts)
   }
 
   /// Returns the steps that a part runs, on each of its hosts if it has several.

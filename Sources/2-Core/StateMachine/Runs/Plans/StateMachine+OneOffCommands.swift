@@ -6,6 +6,8 @@ import Units
 extension StateMachine {
   /// A command that was typed for immediate use must not surprise anyone by starting days later.
   static let oneOffStartLimit = TimeSpan.hours(1)
+  /// How long a one-off command of edition 2027 waits for a host, because a person is waiting for it.
+  private static let oneOffHostWait = TimeSpan.seconds(15)
 
   mutating func runCommand(
     _ request: RunCommandRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -53,6 +55,21 @@ extension StateMachine {
     }
   }
 
+  /// Refuses a command that would wait in vain, because none of its known hosts allows its user.
+  private func checkUser(of job: Job, _ rule: PlacementRule?) throws(Refusal) {
+    guard version.follows(.namedOmissions), !job.user.isEmpty,
+      let requirements = Requirements.of(.of(job), rule)
+    else { return }
+    let added = hosts.added.all.filter { !hasOwnWorker(host: $0.name) }.map(\.identity)
+    let known = sessions.sessions + added + flows.departed.sessions(leftAfter: .epoch)
+    let gaps = known.map { (Bytes($0.hostLabel.utf8), requirements.gap(of: $0, at: version)) }
+    let refusing = gaps.filter { $1 == .user(job.user) }.map(\.0)
+    guard gaps.allSatisfy({ $1 != nil }),
+      let host = refusing.min(by: { $0.lexicographicallyPrecedes($1) })
+    else { return }
+    throw .host(HostRefusal(.userNotAllowed, String(decoding: host, as: UTF8.self)))
+  }
+
   /// Validates a request, and returns its job and the fields of its execution.
   func oneOffJob(_ request: RunCommandRequest, id: RecordID, _ path: String) throws(Refusal)
     -> (JobDefinition, ExecutionDraft)
@@ -71,14 +88,20 @@ extension StateMachine {
       request.queue, request.priority, request.labels
     )
     (enqueue.placement, enqueue.target) = (request.placement, request.target)
+    if edition != .none, request.target?.isSpread == true, request.target?.waitForHost == nil {
+      enqueue.target?.waitForHost = Self.oneOffHostWait
+    }
     let draft = try ExecutionDraft(enqueue, path)
     var job = Job(name: OneOffJob.name(for: id))
     (job.command, job.user, job.directory) = (request.command, request.user, request.directory)
     (job.environment, job.queue, job.edition) = (request.environment, request.queue, edition.stored)
+    job.expectReboot = request.expectReboot
     job.timeouts = Timeouts(attempt: request.timeout, startWithin: Self.oneOffStartLimit)
     // Nobody has promised that the command is safe to repeat.
     job.retry = RetryPolicy(onLost: .fail)
-    return (try JobValidation.definition(job, at: version), draft)
+    let definition = try JobValidation.definition(job, at: version)
+    try checkUser(of: job, draft.placement)
+    return (definition, draft)
   }
 
   /// Like a command job without a module, a one-off command requires a role that is not narrowed. The

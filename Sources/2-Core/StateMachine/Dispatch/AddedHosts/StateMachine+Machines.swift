@@ -1,0 +1,44 @@
+import Messages
+import Units
+
+/// Treats one machine as one host, whether a worker runs there or not, and however many names it has.
+extension StateMachine {
+  /// Applies the rules of this file to the hosts that existed before them.
+  mutating func uniteMachines(_ output: inout ApplyOutput) {
+    for host in hosts.added.all { passLabels(ofHost: host.name, &output) }
+    for one in hosts.maintenance.all {
+      for alias in aliases(of: one.host) { shareMaintenance(with: alias, &output) }
+    }
+  }
+
+  /// Returns the labels that the workers of a host have in addition to their own.
+  func labels(ofHost name: String) -> [Label] {
+    version.follows(.oneHostPerMachine) ? hosts.added[name]?.definition.labels ?? [] : []
+  }
+
+  /// Gives the current labels of an added host to its present and its departed workers.
+  mutating func passLabels(ofHost name: String, _ output: inout ApplyOutput) {
+    guard version.follows(.oneHostPerMachine) else { return }
+    let labels = labels(ofHost: name)
+    sessions.set(hostLabels: labels, at: sessions(onHost: name), &output)
+    flows.departed.set(hostLabels: labels, of: name, &output)
+    if hosts.added[name] != nil { keepListed(name, &output) }
+  }
+
+  /// Returns the other names of a host's machine, which are those with the same SSH address.
+  func aliases(of name: String) -> [String] {
+    guard version.follows(.oneHostPerMachine), !hosts.added.all.isEmpty,
+      let own = hosts.added[name].map(\.address) ?? SSHAddress(name: name)
+    else { return [] }
+    // An address that is the name of another entry leads where that entry does.
+    func resolved(_ address: SSHAddress) -> SSHAddress {
+      address.plainName.flatMap { hosts.added[$0]?.address } ?? address
+    }
+    let machine = resolved(own)
+    var names = hosts.added.all.filter { $0.address.map(resolved) == machine }.map(\.name)
+    if let plain = machine.plainName, hosts.added[plain] == nil, knows(host: plain) {
+      names.append(plain)
+    }
+    return names.filter { !$0.utf8.elementsEqual(name.utf8) }
+  }
+}

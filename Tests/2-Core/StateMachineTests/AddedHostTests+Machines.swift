@@ -1,0 +1,188 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// One machine is one host, with or without a worker, and under each of its names.
+extension AddedHostTests {
+  @discardableResult
+  mutating func install(
+    on host: String, _ labels: KeyValuePairs<String, String> = [:], boot: String = "1"
+  )
+    -> RecordID
+  {
+    node.worker(on: host, labels) {
+      $0.capabilities = Capabilities(features: Self.features, users: ["carillon"])
+      $0.capabilities?.bootId = boot
+    }
+  }
+
+  mutating func addAndTest(_ name: String, _ change: (inout AddHostRequest) -> Void) throws {
+    add(name, change)
+    node.complete(try node.startPart())
+  }
+
+  func shown(_ id: RecordID) -> Execution {
+    node.query(.getExecution, GetExecutionRequest(execution: id.text)).message(Execution.self)
+      ?? Execution()
+  }
+
+  func warnings(_ code: Warning.Code) -> String {
+    let job = node.query(.getJob, GetJobRequest(job: "a")).message(Job.self)
+    return job?.warningDetails.filter { $0.code == code }.map(\.message).joined(separator: "\n")
+      ?? ""
+  }
+
+  @Test mutating func hostKeepsItsLabelsWhenItGetsAWorker() throws {
+    let own = install(on: "web1")
+    try run(on: "role = web") { $0.target = Target(mode: .all) }
+    try node.settleFlows()
+    let grants = node.startAll()
+    #expect(grants.map(place).sorted() == ["web1", "web2"])
+    #expect(grants.first { place($0) == "web1" }?.session == own)
+    #expect(warnings(.hostsDiffer).contains("as 'carillon' and not as 'deploy'"))
+    #expect(host("web1").labels == [Label("role", "web")] && host("web1").definition != nil)
+  }
+
+  @Test(arguments: [false, true])
+  mutating func changedLabelsReachThePresentAndTheDepartedWorker(isAway: Bool) throws {
+    let own = install(on: "web1", ["rack": "own"])
+    if isAway { node.disconnect(own) }
+    add("web1") { $0.labels = [Label("role", "db"), Label("rack", "entry")] }
+    try node.continueReloaded()
+    #expect(node.listedHosts(where: "labels.role = db AND labels.rack = own").count == 1)
+    let id = try run(on: "role = db") { $0.target = Target(mode: .all) }
+    try node.settleFlows()
+    #expect(shown(id).children == 1)
+    #expect(node.forget("web1").message(ForgetHostResponse.self)?.warnings.count == 1)
+    #expect(host("web1").labels == [Label("rack", "own")])
+  }
+
+  @Test mutating func upgradeUnitesExistingMachines() throws {
+    node = SingleNode(version: 11)
+    gate = server("gate")
+    for name in ["web1", "db1", "db1-app"] {
+      try addAndTest(name) {
+        $0.connection = HostConnection(
+          launcher: "ssh", options: [Label("host", "\(name.prefix(3)).net")])
+      }
+    }
+    install(on: "web1")
+    node.send(.drainHost, DrainHostRequest(host: "db1"))
+    #expect(host("web1").labels.isEmpty && host("db1-app").maintenance == nil)
+    node.propose(.raiseVersion, RaiseVersionCommand(version: 12).encoded())
+    try node.continueReloaded()
+    #expect(host("web1").labels == [Label("role", "web")] && host("db1-app").maintenance != nil)
+  }
+
+  @Test(
+    arguments: [
+      ("web1", "", "web1", true), ("web1", "22", "web1", true), ("web1", "", "alias", true),
+      ("web1", "2222", "web1", false), ("web2", "", "web1", false), ("gate", "", "gate", true),
+    ])
+  mutating func namesOfOneMachineShareItsMaintenance(
+    address: String, port: String, drained: String, isShared: Bool
+  ) throws {
+    server("other")
+    try addAndTest("alias") {
+      $0.connection?.options = [Label("host", address), Label("port", port)]
+    }
+    let other = drained == "alias" ? address : "alias"
+    try run(on: "host = \(other)")
+    let first = try node.startPart()
+    node.send(.drainHost, DrainHostRequest(host: drained))
+    #expect(host(drained).aliases == (isShared ? [other] : []))
+    guard isShared else { return #expect(host(other).maintenance == nil) }
+    #expect(!host(drained).drained && host(drained).work.map(\.execution) == [first.execution.text])
+    node.complete(first)
+    let next = try node.newExecution("a")
+    #expect(try places().isEmpty && host(drained).drained)
+    node.send(.resumeHost, ResumeHostRequest(host: drained))
+    node.tick(after: .milliseconds(1))
+    for test in node.startAll() { node.complete(test) }
+    #expect(try node.startPart().execution == next)
+  }
+
+  @Test mutating func newNameJoinsTheMaintenanceOfItsMachine() throws {
+    node.send(.drainHost, DrainHostRequest(host: "web1", note: "disk"))
+    try addAndTest("alias") { $0.connection?.options = [Label("host", "web1")] }
+    try run(on: "host = alias")
+    #expect(try places().isEmpty && host("alias").maintenance?.note == "disk")
+  }
+
+  @Test(arguments: [("ssh-ed25519 AAAA", true), ("?", false), ("", false), ("a b c", false)])
+  mutating func testRecordsTheKeyWithWhichAnAttemptIsStopped(reported: String, isKey: Bool) throws {
+    func key(in grant: Grant) throws -> String? {
+      try node.flowLease(grant).launch?.environment.value(of: AddedHost.hostKeyVariable)
+    }
+    add("web1")
+    let test = try node.startPart()
+    #expect(try key(in: test) == "?")
+    node.complete(test, result: "\"boot 5 \(reported)\"")
+    try run()
+    let grant = try node.startPart()
+    let expected = isKey ? reported : ""
+    #expect(try key(in: grant) == expected && host("web1").connectionTest?.hostKey == expected)
+    // A later test may reach another machine, on which this attempt has never run.
+    add("web1")
+    node.complete(try node.startPart(), result: "\"boot 5 ssh-ed25519 BBBB\"")
+    let other = server("other")
+    node.propose(
+      .sessionLost, SessionLostCommand(session: gate, term: node.term, overdue: .hours(1)).encoded()
+    )
+    try node.continueReloaded()
+    let order = node.machine.stopOrders(for: other, at: node.clock).first
+    #expect(order?.lease?.launch?.environment.value(of: AddedHost.hostKeyVariable) == expected)
+  }
+
+  @Test(
+    arguments: [
+      ("", ["app"], "root"), ("root", [], "root"), ("app", ["app"], "app"), ("app", ["*"], "app"),
+      ("deploy", ["deploy"], ""), ("app", ["other"], nil), ("deploy", [], nil),
+    ] as [(String, [String], String?)], [false, true])
+  mutating func userSelectsAnAllowedAccount(row: (String, [String], String?), isStep: Bool) throws {
+    let (user, allowed, become) = row
+    try addAndTest("web1") {
+      $0.connection?.options.append(Label("become", "root"))
+      $0.connection?.users = allowed
+    }
+    try run {
+      guard isStep else {
+        $0.user = user
+        return
+      }
+      ($0.command, $0.steps) = ("", [FlowStep(name: "s", command: "id", user: user)])
+    }
+    try node.settleFlows()
+    let launch = try node.startAll().first.flatMap { try node.flowLease($0).launch }
+    #expect(launch?.launcherOptions.value(of: "become") == become && launch?.user ?? "" == "")
+  }
+
+  @Test(arguments: ["-u", "a b", "$(id)", ""])
+  mutating func accountNamesAreChecked(user: String) {
+    #expect(add("web1") { $0.connection?.users = [user] }.failure != nil)
+  }
+
+  @Test mutating func onlySSHCanSwitchAccounts() {
+    let added = add("box") { $0.connection = HostConnection(launcher: "podman", users: ["app"]) }
+    #expect(added.hostRule == .usersWithoutSSH)
+  }
+
+  @Test(
+    arguments: [
+      (nil, .unspecified, nil, "OUT_OF_RETRIES"), (nil, .repeat, nil, nil),
+      (2027, .unspecified, nil, nil), (2027, .unspecified, true, "OUT_OF_RETRIES"),
+      (nil, .unspecified, false, nil), (2027, .fail, nil, "ATTEMPT_LOST"),
+    ] as [(UInt32?, RetryPolicy.OnLost, Bool?, String?)])
+  mutating func onLostDecidesAboutAnInterruptedLauncher(
+    edition: UInt32?, onLost: RetryPolicy.OnLost, usesRetry: Bool?, reason: String?
+  ) throws {
+    let id = try run {
+      ($0.edition, $0.interruptionUsesRetry) = (edition, usesRetry)
+      $0.retry = RetryPolicy(onLost: onLost)
+    }
+    end(try node.startPart(), .lost, reason: "INTERRUPTED", by: gate)
+    #expect(node.finished(id)?.reason == reason)
+  }
+}
