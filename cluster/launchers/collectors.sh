@@ -14,14 +14,41 @@ may_send_progress() {
   [ $((count += 1)) -le 5 ]
 }
 
+# Sends the progress line that the collector has held back, once the second in which it arrived is over. The
+# collector cannot do that itself, because `read` has no timeout. Reading twice detects a concurrent write.
+send_held_progress() {
+  read -r now _ </proc/uptime
+  { IFS= read -r held <"$folder/progress" && IFS= read -r again <"$folder/progress"; } 2>/dev/null || return 0
+  [ "$held" = "$again" ] && [ "${held%% *}" != "${now%.*}" ] && [ "$held" != "${sent_progress:-}" ] || return 0
+  record_live held "${held#* }" && sent_progress=$held
+}
+
+# Sends what has changed since the last call.
+send_live_reports() { send_outputs; send_held_progress; }
+
+# await_next_reports TEST: waits for a second or for a trapped signal, unless the test succeeds. A command that
+# was asked to stop may be killed at any moment, so its outputs are then sent more often.
+await_next_reports() {
+  if [ -e "$folder/interrupted" ]; then (exec 8>&- && sleep 0.05 || sleep 1); return; fi
+  sleep 1 8>&- &
+  "$@" || wait $!
+  kill -s KILL $! && wait $!
+}
+
 # read_report KIND: sends progress at once, and prints the other lines as records, up to a mark. It drops
 # whatever follows 16 MiB, which is more than a worker accepts.
 read_report() {
   size=0 second='' unsent=''
   while IFS= read -r line && [ "$line" != "end-$id" ]; do
     if [ "$1" = events ] && is_progress "$line"; then
-      unsent=$line
-      may_send_progress && record_live progress "$line" && unsent=''
+      if may_send_progress; then
+        [ -z "$unsent" ] || true 2>/dev/null >"$folder/progress"
+        unsent=''
+        record_live progress "$line" || unsent=$line
+      else
+        unsent=$line
+        printf '%s %s\n' "$second" "$line" 2>/dev/null >"$folder/progress"
+      fi
     elif [ -n "$line" ] && [ $size -lt 16777216 ]; then
       size=$((size + ${#line} + 1))
       record "$1" "$line" 8>&1

@@ -2,7 +2,8 @@
 # The first process of a container, after remote.sh. The launcher defines `start`, which becomes the command.
 # When this process exits, the kernel kills all others.
 
-folder=/dev/shm/carillon collectors=''
+# The launcher mounts a file system of its own there, which disappears with the container.
+folder=/.carillon/files collectors='' is_stopped_from_outside=''
 
 find_left() {
   left=''
@@ -17,17 +18,22 @@ find_left() {
       for collector in $collectors; do
         case "$pid ${line##*) }" in "$collector "* | "$pid "?" $collector "*) continue 2 ;; esac
       done
-      [ "$pid" = "$guard" ] || [ "$pid" = "$monitor" ] || left="$left $pid"
+      case $pid in "$guard" | "$monitor" | "$sentinel") ;; *) left="$left $pid" ;; esac
     done
     [ -z "$left" ] || return 0
   done
   return 1
 }
 
-# Passes SIGTERM on, once.
+while_waiting() { send_live_reports; }
+
+# Passes SIGTERM on, once. The command's own `kill 0` has reached the sentinel too, unlike an engine's signal.
 interrupt() {
   trap : TERM
   true >"$folder/interrupted"
+  kill -KILL "$sentinel"
+  wait "$sentinel"
+  [ $? != 137 ] || is_stopped_from_outside=1
   # -1 includes other sessions, but is safe only if the container has its own process IDs.
   if [ $$ = 1 ]; then kill -TERM -1; else kill -TERM 0; fi
 }
@@ -48,8 +54,8 @@ start_monitor() (
     read -r monitor _ </proc/self/stat
     echo "$monitor" >$folder/monitor
     kill -KILL "$parent"
-    [ -e $folder/interrupted ] || (exec 2>&8 5>&- 7<&- 8>&- && start $folder)
-    # An empty file can be created even if the command has filled /dev/shm.
+    [ -e $folder/interrupted ] || (exec 2>&8 5>&- 7<&- 8>&- && set -- $folder && restore_login; start "$1")
+    # An empty file can be created even if the command has filled the file system.
     true >$folder/status-$?
     kill -USR1 $$
   )
@@ -63,10 +69,8 @@ read_status() { for file in "$folder"/status-*; do [ -e "$file" ] && status=${fi
 await_command() {
   read -r monitor <$folder/monitor
   while ! read_status && kill -0 "$monitor"; do
-    send_outputs
-    sleep 1 &
-    read_status || wait $!
-    kill -KILL $! && wait $!
+    send_live_reports
+    await_next_reports read_status
   done
   read_status || status=137
   [ ! -e $folder/interrupted ] || status=143
@@ -111,6 +115,8 @@ run() {
   mkdir -m 700 $folder || return
   [ "$1" != as-records ] || open_reports
   exec 7<&0 2>/dev/null
+  sleep 2147483647 >/dev/null 3>&- 4>&- 5>&- 7<&- 8>&- &
+  sentinel=$!
   trap interrupt TERM
   trap : USR1
   guard <&7 &
@@ -118,9 +124,13 @@ run() {
   start_monitor
   await_command
   send_outputs
+  was_cut_short=$is_stopped_from_outside
   settle
+  # In this mode, the background processes are part of the work.
+  [ "$background$is_stopped_from_outside" != wait1 ] || was_cut_short=1 status=143
   [ -z "$collectors" ] || close_reports || state=lost
   ! is_out_of_memory || record out_of_memory
+  [ -z "$was_cut_short" ] || record interrupted
   # A lost report may have failed the attempt, so the exit code alone is not its outcome.
   [ "$state" != lost ] || return 69
   report_end "$status" "$state"

@@ -10,10 +10,41 @@ has_record() { [[ -e $1-1 || -e $1-2 ]] || grep -qs "^$1 " records; }
 # Prints the last output before the command's start. A login may have sent its errors to standard output.
 early_error() { if [ -s early-2 ]; then last_lines early-2; else last_lines early-1; fi; }
 
-# Sets `chunk` to the available input, without waiting for the end of a line. A variable cannot hold NUL, so
-# the bytes are escaped for printf's %b. Fails at the end of the input.
+# Prints the available input, without waiting for the end of a line.
+read_available() { dd bs=64K count=1 status=none; }
+
+# Empties the file `block`, and fails unless it has room for 256 KiB. The file has no name, because the secrets
+# in the output are not masked yet.
+reserve_block() {
+  local file descriptor
+  if [ -z "$block" ]; then
+    file=$(mktemp -p /dev/shm) || return
+    exec {descriptor}<>"$file"
+    rm "$file"
+    block=/dev/fd/$descriptor
+  fi
+  : >"$block" && fallocate --keep-size --length 256K "$block"
+} 2>/dev/null
+
+# The shell is slow with large strings, so a flood of output bypasses it. This copies the input until `block`
+# holds a part that is small or may contain a mark. It fails if there is no room for a block.
+copy_flood() {
+  while reserve_block; do
+    read_available >>"$block"
+    dd if=/dev/stdin iflag=nonblock bs=64K count=3 status=none >>"$block" 2>/dev/null || true
+    read -rN 4096 _ <"$block" && ! grep -qF $'\036' "$block" || return 0
+    cat "$block"
+    read -rN 1 last_byte < <(exec tail -c 1 "$block") || true
+  done
+  return 1
+}
+
+# Sets `chunk` to the next input that needs the shell's attention. A variable cannot hold NUL, so the bytes are
+# escaped for printf's %b. Fails at the end of the input.
 read_chunk() {
-  chunk=$(dd bs=64K count=1 status=none | sed 's/\\/\\\\/g; s/\x00/\\0000/g' && echo .)
+  local source=(read_available)
+  if [[ ${#chunk} -ge 4096 && -z $text && -e started-$stream ]] && copy_flood; then source=(cat "$block"); fi
+  chunk=$("${source[@]}" | sed 's/\\/\\\\/g; s/\x00/\\0000/g' && echo .)
   chunk=${chunk%.}
   [ -n "$chunk" ]
 }
@@ -31,8 +62,9 @@ end_line() { [[ $stream == 1 || $last_byte == $'\n' ]] || echo; }
 
 # receive STREAM: copies standard input without its records, up to the record `end`.
 receive() {
-  local stream=$1 mark=$'\036'"record-$CARILLON_LAUNCH_ID " text='' last_byte=$'\n' chunk part held reads=0
-  local -A pending=([progress]='' [outputs]='')
+  local stream=$1 mark=$'\036'"record-$CARILLON_LAUNCH_ID " text='' last_byte=$'\n' chunk='' block=''
+  local part held reads=0
+  local -A pending=([progress]='' [held]='' [outputs]='')
   trap '' TERM
   while read_chunk; do
     text+=$chunk
@@ -60,7 +92,7 @@ take_live() {
   case $1$2 in
     *+) return ;;
     outputs.) pending[$1]+=$'\n' && return ;;
-    progress.) printf '%b\n' "${pending[$1]}" >&4 ;;
+    progress. | held.) printf '%b\n' "${pending[$1]}" >&4 ;;
     'outputs>') printf %b "${pending[$1]}" >"${CARILLON_OUTPUT:-/dev/null}" ;;
   esac
   pending[$1]=''
@@ -68,7 +100,7 @@ take_live() {
 
 # Handles the record at the beginning of `text`. Does not return if a faster program can copy the rest.
 take_record() {
-  local live=$'live-(progress|outputs) (.)([^\n]*)\n'
+  local live=$'live-(progress|held|outputs) (.)([^\n]*)\n'
   if [[ ${text:0:1000} =~ ^"$mark"$live ]]; then
     text=${text:${#BASH_REMATCH[0]}}
     take_live "${BASH_REMATCH[@]:1}"

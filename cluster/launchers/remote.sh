@@ -1,7 +1,13 @@
 # shellcheck shell=sh disable=SC2154
 # Functions that run beside the command, in a container or on an SSH host. The launcher defines $id and
-# $background. The script that follows defines $folder and `find_left`, which sets $left to the IDs of the
-# command's processes, and fails if none is left.
+# $background. The script that follows defines $folder, `while_waiting` and `find_left`, which sets $left to
+# the IDs of the command's processes, and fails if none is left.
+
+restore_login() {
+  unset LC_ALL
+  # bash lists read-only variables too, and `command` keeps their errors from ending the shell.
+  command eval "$carillon_login" 2>/dev/null
+}
 
 # record KIND [TEXT]: sends a marked line to the launcher. Descriptor 8 is the stream for records.
 record() { printf '\036record-%s %s %s\n' "$id" "$1" "${2:-}" >&8; }
@@ -118,10 +124,12 @@ settle() {
     echo "waiting for these background processes: $(name_left)"
     until is_interrupted; do
       sleep 1
+      while_waiting
       find_left || return 0
     done
   fi
   outlast_grace || return 0
-  state=left
-  echo "killing these processes, which were left running: $(name_left)"
+  state=left hint=' (to keep such processes, set keepBackground on the job or the step)'
+  ! is_interrupted || hint=''
+  echo "killing these processes, which were left running: $(name_left)$hint"
 }

@@ -43,7 +43,7 @@ stop() {
   echo stopped
 }
 
-# Without a pinned host key, the same name or address may lead another worker to another machine.
+# Without a known host key, the same name or address may lead another worker to another machine.
 stop_if_known() {
   if [ ! -e "$folder" ] && ! is_stopped; then
     echo "the host has no trace of it, and may be another machine for this worker: set the option host_key," \
@@ -64,6 +64,7 @@ guard() {
     if [ "$word" = term ] && ! is_interrupted && left=$(processes) && [ -n "$left" ]; then
       true >"$folder/interrupted"
       signal TERM
+      kill -s USR1 "$watcher"
     fi
   done
   stop
@@ -79,14 +80,23 @@ relay() {
   cat <&3 >/dev/null &
 }
 
+# Sends the mark to the relays. Their pipes are opened through /proc, because systemd may have cleared /dev/shm.
+release_relays() {
+  for pid in $relays; do
+    [ "$(stat_field "$pid" 4)" != $$ ] || echo "kept-$id" 1<>"/proc/$pid/fd/0"
+  done
+}
+
 # Runs the command in a new session. Nothing is written to the pipe `witness`: the command's processes only
 # inherit it.
 start_command() (
   exec >"$folder/stdout" 2>"$folder/stderr" 9<>"$folder/witness" 3<&- 4>&- 5>&- 6>&- 7>&- 8>&-
   # `stop` sees the open pipes from now on.
   ! has_stop_mark -d || exit
+  set -- "$folder" "$boot" "$(stat_field $$ 6) $audit"
+  restore_login
   exec setsid sh -c 'echo "$2 $$ $(cut -d" " -f22 /proc/$$/stat) $3" >"$1/session" && . "$1/start"' \
-    sh "$folder" "$boot" "$(stat_field $$ 6) $audit" 3>>"$folder/result" 4>>"$folder/events"
+    sh "$@" 3>>"$1/result" 4>>"$1/events"
 )
 
 # prepare SCRIPT
@@ -120,7 +130,7 @@ run() {
   status=$?
   settle
   [ "$state" != left ] || ! end_all || state=clean
-  [ "$state" != kept ] || for pipe in stdout stderr; do echo "kept-$id" 1<>"$folder/$pipe"; done
+  [ "$background" != keep ] || [ "$state" = left ] || release_relays
   # shellcheck disable=SC2086
   if [ "$state" = left ] || is_stopped; then kill $relays; else wait $relays; fi
   kill $guard

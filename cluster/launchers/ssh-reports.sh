@@ -4,13 +4,21 @@
 # This shell keeps the pipes and the outputs open as its descriptors 4 to 6, because systemd may clear /dev/shm
 # when the user logs out of another session.
 
-watch_outputs() {
+# USR1 makes this process send the reports at once.
+watch_reports() {
+  trap : USR1
   exec >/dev/null 3<&- 7>&-
-  while (exec 8>&- && exec sleep 1) && kill -0 $$; do send_outputs; done
+  while kill -0 $$; do
+    await_next_reports false
+    send_live_reports
+  done
 }
 
+# The watcher goes on sending the reports while `settle` waits.
+while_waiting() { :; }
+
 open_reports() {
-  watch_outputs &
+  watch_reports &
   watcher=$!
   start_collectors "$folder/events" "$folder/result"
   exec 6<>"$folder/outputs"

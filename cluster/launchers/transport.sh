@@ -22,9 +22,10 @@ copy_to() {
 }
 
 # begin_script FILE…: opens a group, which the caller closes. The other shell reads the whole group before it
-# runs any of it, so a script that is cut off does nothing.
+# runs any of it, so a script that is cut off does nothing. The script handles bytes, whatever the locale, and
+# its variables may have the same names as those of the login. `restore_login` undoes both for the command.
 begin_script() {
-  printf '{ id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" \
+  printf '{ carillon_login=$(export -p); LC_ALL=C; id=%s background=%s\n' "$(quote "$CARILLON_LAUNCH_ID")" \
     "$(quote "${CARILLON_BACKGROUND_MODE:-}")"
   (cd "${0%/*}" && cat remote.sh collectors.sh "$@")
 }
@@ -34,7 +35,7 @@ begin_script() {
 # variables of its own, and handles values only with builtins, so that none appears in a process list.
 # VARIABLE names a secret file that stays on this host.
 start_script() {
-  local name source files descriptors private=CARILLON_VAR_${1:-}
+  local name source files descriptors sent=() private=CARILLON_VAR_${1:-}
   echo 'set -e'
   copy_to input
   read -ra descriptors <<<"$CARILLON_DESCRIPTORS"
@@ -46,6 +47,7 @@ start_script() {
   for name in "${files[@]}"; do
     source=$CARILLON_VAR_CARILLON_SECRETS/$name name=secrets/$name
     [ "$source" != "${!private:-}" ] || continue
+    sent+=("${name#secrets/}")
     printf 'mkdir -p "$1"/%s\n' "$(quote "${name%/*}")"
     copy_to "$name" <"$source"
   done
@@ -54,7 +56,9 @@ start_script() {
     if [ "$source" = "$private" ]; then
       continue
     elif [ "$name" = CARILLON_SECRETS ]; then
-      echo 'export CARILLON_SECRETS="$1/secrets"'
+      [ ${#sent[@]} = 0 ] || echo 'export CARILLON_SECRETS="$1/secrets"'
+    elif [ "$name" = CARILLON_SECRET_NAMES ]; then
+      [ ${#sent[@]} = 0 ] || { quote export "$name=${sent[*]}" && echo; }
     elif [[ " $CARILLON_FILES " == *" $name "* ]]; then
       copy_to "file-$name" <"${!source}"
       # ssh and psql refuse a secret file that others could read.
@@ -76,6 +80,7 @@ exec_command() {
   quote export "CARILLON_LAUNCHED=$mark" && echo
   [ -z "$CARILLON_DIRECTORY" ] ||
     require "$(quote cd "$CARILLON_DIRECTORY")" "cannot enter the directory '$CARILLON_DIRECTORY'" 2
+  echo 'unset OLDPWD'
   if [[ $CARILLON_COMMAND == '#!'* ]]; then
     read -r program argument <<<"${CARILLON_COMMAND:2}"
     printf %s "$CARILLON_COMMAND" | copy_to script

@@ -35,7 +35,7 @@ class Call:
         variables = attempt.variables | variables | {k: folder / v for k, v in places.items()}
         command = [*as_user(attempt.caller), *(f"CARILLON_{k}={v}" for k, v in variables.items())]
         command += attempt.environment
-        keeps_locally = (attempt.launcher, variables.get("BACKGROUND_MODE")) == ("podman", "keep")
+        keeps_locally = attempt.launcher != "ssh" and variables.get("BACKGROUND_MODE") == "keep"
         result = "" if keeps_locally else "3>result"
         command += "sh", "-c", f'exec "$@" <input >out 2>err {result} 4>lines', "sh"
         command += PREFIX / "share/carillon/launchers" / attempt.launcher, verb

@@ -2,9 +2,11 @@
 
 import json
 import os
+import shutil
 import signal
 import socket
 import subprocess
+import tempfile
 import unittest
 from functools import cache
 from pathlib import Path
@@ -37,6 +39,14 @@ def ssh(command, server=None, **settings):
     usual = {"host": "127.0.0.1", "port": (server or plain).port, "user": "remote"}
     usual |= {"host_key": plain.host_key, "key": (TOP / "client-key").read_text()}
     return Attempt("ssh", command, **usual | settings)
+
+
+def path_with(program, script):
+    """Returns a PATH setting in which a script has the name of a program."""
+    folder = Path(tempfile.mkdtemp(dir=SHARED))
+    (folder / program).write_text(f"#!/bin/sh\n{script}\n")
+    servers.call("chmod", "-R", "a+rx", folder)
+    return f"PATH={folder}:{servers.PATH}"
 
 
 class Commands:
@@ -79,7 +89,7 @@ class Commands:
     def test_remaining_processes_get_time_to_finish_and_their_end_is_logged(self):
         attempt = self.attempt("setsid SLEEP & (sleep 0.1; echo late) & echo broken >&2; exit 3")
         call = attempt.run().expect(3, error="broken")
-        self.assertRegex(call.log, r"late\nkilling .* left running: sleep \(\d+\)\n")
+        self.assertRegex(call.log, r"late\nkilling .* left running: sleep \(\d+\) .*keepBackground")
         self.assertFalse(attempt.sleepers())
 
     def test_kept_processes_survive_stop_and_can_still_write(self):
@@ -112,7 +122,28 @@ class Podman(Commands, unittest.TestCase):
         call = attempt.run()
         attempt.asleep()
         servers.call(*servers.as_user("worker"), "podman", "stop", "-t60", f"carillon-{attempt.id}")
-        self.assertEqual(call.expect(143).log, "tidied\n")
+        self.assertEqual(call.expect(143, "interrupted", "from outside").log, "tidied\n")
+
+    def test_signal_of_the_command_to_its_own_group_is_not_an_interruption(self):
+        self.attempt("kill 0").run().expect(143)
+
+    def test_shared_memory_has_a_size_and_holds_no_files_of_the_launcher(self):
+        call = self.attempt("cat /proc/mounts", shm_size="5m").run().expect()
+        self.assertRegex(call.log, "/dev/shm .*size=5120k")
+        shared = SHARED / "shm"
+        shared.mkdir()
+        shared.chmod(0o777)
+        self.attempt("true", volumes=f"{shared}:/dev/shm").run().expect()
+        self.assertEqual(list(shared.iterdir()), [])
+
+    def test_log_names_the_stage_at_which_the_engine_hung(self):
+        for verb, stage in ("image", "getting the image"), ("run", "starting the container"):
+            attempt = self.attempt("true")
+            script = f'[ $1 != {verb} ] || exec {attempt.sleep}; exec /usr/bin/podman "$@"'
+            attempt.environment = [path_with("podman", script)]
+            call = attempt.run()
+            attempt.asleep()
+            self.assertIn(f"was still {stage}", call.signal(signal.SIGTERM).wait().read("err"))
 
     def test_stop_works_after_the_helper_and_the_monitor_were_killed(self):
         attempt = self.attempt("SLEEP")
@@ -141,13 +172,34 @@ class RemotePodman(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        path = TOP / "worker/podman.sock"
-        cls.url = f"unix://{path}"
-        command = *servers.as_user("worker"), "podman", "system", "service", "-t0", cls.url
-        service = subprocess.Popen(command, cwd="/", start_new_session=True)
-        cls.addClassCleanup(service.wait)
-        cls.addClassCleanup(os.killpg, service.pid, signal.SIGTERM)
-        eventually("the service listens", path.exists)
+        cls.socket = TOP / "worker/podman.sock"
+        cls.url = f"unix://{cls.socket}"
+        cls.start_service()
+        cls.addClassCleanup(cls.stop_service, signal.SIGTERM)
+
+    @classmethod
+    def start_service(cls):
+        cls.socket.unlink(missing_ok=True)
+        command = *servers.as_user("worker"), "podman", "--events-backend=file"
+        # Docker's client learns from an event that its container has ended.
+        command += "system", "service", "-t0", cls.url
+        cls.service = subprocess.Popen(command, cwd="/", start_new_session=True)
+        eventually("the service listens", cls.socket.exists)
+
+    @classmethod
+    def stop_service(cls, number):
+        os.killpg(cls.service.pid, number)
+        cls.service.wait()
+
+    def docker(self, command, **settings):
+        """Uses Docker's client if it is installed, and otherwise Podman's, which has the same flags."""
+        attempt = Podman.attempt(self, command, network="none", **settings)
+        client = shutil.which("docker") or "podman --remote"
+        attempt.launcher = "docker"
+        attempt.environment = [f"{name}_HOST={self.url}" for name in ("DOCKER", "CONTAINER")]
+        script = f'echo "$*" >>{SHARED}/{attempt.id}; exec {client} "$@"'
+        attempt.environment.append(path_with("docker", script))
+        return attempt
 
     def attempt(self, command, **settings):
         attempt = Podman.attempt(self, command, **settings)
@@ -160,6 +212,35 @@ class RemotePodman(unittest.TestCase):
         call = self.attempt(command, user="1000").run().expect()
         report = {"unfinished": "half", "final": True}
         self.assertEqual((call.result, call.report, call.log), ("[1,2]\n", report, ""))
+
+    def test_docker_launcher_checks_docker_although_podman_works(self):
+        attempt = self.docker("true")
+        Call(attempt, "check", {}).expect()
+        broken = Attempt("docker", "")
+        broken.environment = [one.replace(".sock", ".absent") for one in attempt.environment]
+        Call(broken, "check", {}).expect(69, error="docker does not work")
+
+    def test_docker_gets_each_source_as_a_mount_which_must_exist(self):
+        volumes = f"{SHARED}:/a,{SHARED}:/b:ro,z,{SHARED}:/c:ro"
+        command = "true >/a/x && [ -e /b/x ] && true >/c/x"
+        attempt = self.docker(command, volumes=volumes)
+        attempt.run().expect(1, error="/c/x: Read-only")
+        # Podman's service creates a missing source in any case, so only the flags show the difference.
+        self.assertEqual((SHARED / attempt.id).read_text().count(f'"source={SHARED}"'), 3)
+
+    def test_killed_client_or_engine_is_an_interruption(self):
+        attempt = self.docker("SLEEP")
+        call = attempt.run()
+        eventually("the start", lambda: list(call.folder.glob("work/started-*")))
+        for pid, line in command_lines().items():
+            if f"run --name carillon-{attempt.id}" in line:
+                os.kill(pid, signal.SIGKILL)
+        self.assertNotIn("Killed", call.expect(137, "interrupted", "was killed").read("err"))
+        call = self.docker("SLEEP").run()
+        eventually("the start", lambda: list(call.folder.glob("work/started-*")))
+        self.stop_service(signal.SIGKILL)
+        self.start_service()
+        self.assertEqual(call.wait().outcome, "interrupted", call.error)
 
     def test_progress_arrives_at_once_and_a_stopping_command_can_report(self):
         command = """stop() { echo '{"error": "stopped"}' >&4; exit; }; trap stop TERM
@@ -187,7 +268,7 @@ class SSH(Commands, unittest.TestCase):
         command = """printf '[1,' >/dev/fd/3; printf '2]' >/dev/fd/3; echo a=b >$CARILLON_OUTPUT
             echo '{"name": "a", "payload": {"progress": 1}}' >/dev/fd/4
             for n in $(seq 100); do printf '{"progress": %s}\\n' $n >/dev/fd/4; done
-            rm -r /dev/shm/carillon-$CARILLON_LAUNCHED"""
+            until rm -rf /dev/shm/carillon-$CARILLON_LAUNCHED; do :; done"""
         report = {"name": "a", "payload": {"progress": 1}, "progress": 100}
         for server in plain, busybox:
             call = ssh(command, server).run().expect()

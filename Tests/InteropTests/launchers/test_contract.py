@@ -1,6 +1,7 @@
 """The contract between real workers and a launcher that records its calls."""
 
 import json
+import re
 import subprocess
 import tempfile
 import unittest
@@ -59,6 +60,24 @@ class Contract(unittest.TestCase):
         worker = self.cluster.add_worker("crowded", "--worker-launchers", folder, "--drain", "1")
         self.addCleanup(worker.stop)
         worker.wait_for("does not declare l40, l")
+
+    def test_variant_is_not_offered_if_its_launcher_is_disabled(self):
+        first, second = (Path(self.enterContext(tempfile.TemporaryDirectory())) for _ in range(2))
+        (first / "off").touch()
+        for name in "off", "on":
+            for file, header in (name, ""), (f"{name}-too", f"# carillon-variant-of: {name}\n"):
+                (second / file).write_text(f"#!/bin/sh\n{header}")
+                (second / file).chmod(0o755)
+        flags = "--worker-launchers", f"{first},{second}", "--drain", "1"
+        worker = self.cluster.add_worker("variants", *flags)
+        self.addCleanup(worker.stop)
+
+        def offered():
+            return re.findall(
+                r"launcher:([\w-]+)", self.cluster.ctl("worker", "list", "-o", "json")
+            )
+
+        self.assertEqual(sorted(worker.wait_until("the launchers", offered)), ["on", "on-too"])
 
     def test_checks_outcomes_and_corrections_reach_the_cluster(self):
         worker = self.worker("only").wait_for("its check failed: exit code 1: no engine")

@@ -307,6 +307,13 @@ class Requests(Case):
             self.assertRegex(sent[0][0], rf"^{run.id}-\d{{16}}$")
             self.assertEqual(sent, [(sent[0][0], b"[1]")] * 2)
 
+    def test_request_is_not_repeated_after_a_dropped_connection_if_the_job_forbids_it(self):
+        web.requests.clear()
+        flags = "--retries", "2", "--on-lost", "fail", "--success-exit-code", "52"
+        (attempt,) = Run(f"POST {web.url}/drop", *HTTP, *flags).end("FAILED")["attempts"]
+        found = attempt["outcome"], attempt["reason"], len(web.requests)
+        self.assertEqual(found, ("LOST", "INTERRUPTED", 1))
+
     def test_cancellation_ends_the_request(self):
         web.requests.clear()
         run = Run(f"GET {web.url}/hang\nX-Token: ${{TOKEN}}", *HTTP, "--secret", "token=TOKEN")

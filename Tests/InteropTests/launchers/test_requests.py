@@ -48,6 +48,30 @@ class Requests(unittest.TestCase):
     def test_request_that_was_never_sent_has_no_exit_code(self):
         send(f"http://127.0.0.1:{free_port()}/").expect(7, "not_started", "127.0.0.1")
 
+    def test_request_without_a_complete_response_was_interrupted(self):
+        send("POST URL/drop").expect(52, "interrupted")
+        send("URL/hang", timeout="1s").expect(28, "interrupted", "no complete response within 1s")
+
+    def test_request_behind_a_refused_tunnel_was_never_sent(self):
+        send("https://127.0.0.1/", VAR_https_proxy=web.url).expect(56, "not_started", "501")
+
+    def test_body_must_contain_the_expected_text(self):
+        echo(b'{"state": "up"}', expect_body='"state": "up"').expect()
+        echo(b"-v up", expect_body="-v .*").expect(46, error="'-v .*' is missing")
+        send("HEAD URL/200", expect_body="up").expect(64, "not_started", "no body")
+
+    def test_response_to_head_has_no_body(self):
+        self.assertEqual(send("HEAD URL/200", result="body").expect().result, "")
+
+    def test_empty_header_is_sent_unless_it_removes_a_default(self):
+        send("URL/200\nX-Tag: ${v}\nUser-Agent:", VAR_v="").expect()
+        headers = web.requests[-1].headers
+        self.assertEqual((headers["X-Tag"], headers["User-Agent"]), ("", None))
+
+    def test_international_host_name_is_converted(self):
+        send("http://bücher.example/200", VAR_http_proxy=web.url).expect()
+        self.assertEqual(web.requests[-1].headers["Host"], "xn--bcher-kva.example")
+
     def test_small_json_response_is_the_result(self):
         document = {"S": [1, -2.5e30, None, True, {}, []], 'é"\\#': "😀\n€"}
         for text in json.dumps(document), json.dumps(document, indent=1, ensure_ascii=False), "0":
@@ -59,6 +83,11 @@ class Requests(unittest.TestCase):
         command = "POST URL/200/echo\nContent-Encoding: gzip\nAccept-Encoding: gzip, deflate"
         sent = send(command, input=gzip.compress(b"[1]")).expect()
         self.assertEqual((sent.result, sent.log), ("[1]", "[1]"))
+        command = "POST URL/200/echo\nContent-Encoding: zstd\nAccept-Encoding: br;q=0.5, zstd"
+        frame = bytes.fromhex("28b52ffd2003190000") + b"[1]"
+        self.assertEqual(send(command, input=frame).expect().result, "[1]")
+        # The job's own format reaches the log as it is.
+        self.assertEqual(send(command.replace("zstd", "own"), input=b"x").expect().log, "x")
 
     def test_any_other_response_succeeds_without_a_result(self):
         bodies = b'V [1,] {1:2} 01 {}{} "\\ud800" "\\x" "\xff" "\xed\xa0\x80" 1\0 {"a":1'.split()
@@ -85,7 +114,8 @@ class Requests(unittest.TestCase):
     def test_placeholder_outside_quotes_is_exactly_one_json_value(self):
         command = 'POST URL/200/echo\n\n{"a": ${v}}'
         self.assertEqual(send(command, VAR_v='["x", 1]').expect().log, '{"a": ["x", 1]}')
-        send(command, VAR_v='[1], "b": [2]').expect(64, "not_started", "not valid JSON")
+        for value in '[1], "b": [2]', "007", "2027-01-02":
+            send(command, VAR_v=value).expect(64, "not_started", "not valid JSON")
 
     def test_url_can_begin_with_a_placeholder(self):
         send("${BASE}/200/${v}", VAR_BASE=web.url + "/", VAR_v="a/b").expect()

@@ -54,9 +54,11 @@ extension Job {
 
   static let shippedOptions = [
     "ssh": "host port user key host_key connect_timeout become jump jump_host_key",
-    "podman": "image pull network volumes user memory cpus engine",
-    "http": "timeout ca_file expect result",
+    "podman": containerOptions, "docker": containerOptions,
+    "http": "timeout ca_file expect expect_body result",
   ]
+  private static let containerOptions =
+    "image pull network volumes user memory cpus shm_size engine"
 
   /// An unknown option is not an error, because a host can replace a shipped launcher with its own.
   private func optionWarnings(_ options: [Label], of name: String) -> [Warning] {
