@@ -1,5 +1,6 @@
 import Messages
 import Testing
+import Units
 
 @testable import Control
 
@@ -48,6 +49,17 @@ import Testing
     report.addJobsIfMissing()
     #expect(
       DoctorReport.lines(report.findings(of: []), all: false).last?.hasSuffix(summary) == true)
+  }
+
+  @Test func hostsThatHaveLeftTheirInventoryAreAWarning() {
+    let labels = [Label("import.left", "true"), Label("import.source", "prod")]
+    var (report, hosts) = (DoctorReport(), [Host(name: "a", connection: HostConnection())])
+    report.addDepartedHosts(among: hosts)
+    #expect(report.findings(of: []).isEmpty)
+    hosts.append(Host(name: "b", definition: AddHostRequest(host: "b", labels: labels)))
+    report.addDepartedHosts(among: hosts)
+    #expect(
+      report.findings(of: []).map(\.finding) == ["these hosts have left their inventory: b (prod)"])
   }
 
   @Test func lackOfPermissionIsNoFinding() {

@@ -9,7 +9,8 @@ import YAML
 @Suite struct InventoryTests {
   private func lines(_ inventory: AnsibleInventory) -> [String] {
     inventory.hosts.map { name, labels, options in
-      ([name] + labels.map(\.key) + options.map { "\($0.key)=\($0.value)" }).joined(separator: " ")
+      ([name] + labels.map(\.key).filter { $0 != "group.all" }
+        + options.map { "\($0.key)=\($0.value)" }).joined(separator: " ")
     }
   }
 
@@ -38,7 +39,13 @@ import YAML
     ("-o ProxyCommand='ssh -W %h:%p -q u@gate' -o ForwardAgent=yes", ["h jump=u@gate"]),
     ("-o StrictHostKeyChecking=no", ["h"]), ("-o ProxyJump=none", ["h jump="]), ("-J a,b", []),
     ("-J -v", []), ("-J $(id)", []), ("-F config", []), ("-o Port=2", []), ("-J {{ gate }}", []),
-    ("-o ProxyCommand='ssh -p 2 -W %h:%p gate'", []),
+    ("-o ProxyCommand='ssh -p 2 -l u -W %h:%p gate'", ["h jump=u@gate:2"]),
+    ("-o ProxyCommand='ssh -i key -o BatchMode=yes -qW [%h]:%p gate' -i key", ["h jump=gate"]),
+    ("-o 'ProxyJump gate'", ["h jump=gate"]), ("-o 'HostName other'", []), ("-o 'ProxyJump=a", []),
+    ("-o ProxyCommand='ssh -o HostName=other -W %h:%p gate'", []), ("-l root", []), ("other", []),
+    ("-o ProxyCommand='ssh -J first -W %h:%p gate'", []),
+    ("-o ProxyCommand='ssh -W a:22 gate'", []),
+    ("-o ProxyCommand='ssh -W %h:%p gate;id'", []), ("-o ProxyCommand='tsh -W %h:%p gate'", []),
   ])
   func onlyAJumpHostIsTakenFromArguments(arguments: String, expected: [String]) throws {
     let text = #"{"_meta":{"hostvars":{"h":{"ansible_ssh_extra_args":"\#(arguments)"}}}}"#
@@ -49,12 +56,36 @@ import YAML
     ("", ["h become=ops"]), (#""ansible_become":true"#, ["h become=ops"]),
     (#""ansible_become":false"#, ["h become="]),
     (#""ansible_become_user":"app""#, ["h become=app"]),
-    (#""ansible_become_method":"su""#, []),
+    (#""ansible_become_method":"su""#, []), (#""ansible_become_exe":"doas""#, []),
+    (#""ansible_become_flags":"-i""#, []),
+    (#""ansible_become_flags":"-H -S -n""#, ["h become=ops"]),
+    (#""ansible_become":false,"ansible_become_flags":"-i""#, ["h become="]),
+    (#""ansible_user":"{{ me }}""#, ["h become=ops"]),
   ])
   func hostVariablesOverrideTheDefaultBecomeUser(variables: String, expected: [String]) throws {
     let text = #"{"_meta":{"hostvars":{"h":{\#(variables)}}}}"#
-    let inventory = try AnsibleInventory(Bytes(text.utf8), file: "f") { _ in "ops" }
+    let inventory = try AnsibleInventory(Bytes(text.utf8), file: "f") { _, _ in "ops" }
     #expect(lines(inventory) == expected)
+  }
+
+  @Test(arguments: [
+    (
+      #""ansible_connection":"paramiko","ansible_paramiko_proxy_command":"ssh -W %h:%p g""#,
+      ["h jump=g"]
+    ),
+    (#""ansible_connection":"paramiko","ansible_paramiko_port":2,"ansible_port":3"#, ["h port=2"]),
+    (#""ansible_connection":"ssh","ansible_paramiko_host":"other""#, ["h"]),
+    (#""ansible_paramiko_host":"other""#, []), (#""ansible_ssh_executable":"tsh""#, []),
+    (#""ansible_user":"{{ me }}""#, []), (#""ansible_port":Infinity"#, []),
+    (#""ansible_port":0"#, []),
+    (#""a":[NaN,-Infinity,-1],"b":"\"[","ansible_user":"NaN""#, ["h user=NaN"]),
+    (#""a":"# + String(repeating: "[", count: 99) + String(repeating: "]", count: 99), ["h"]),
+  ])
+  func settingIsHonouredOrSkipsOnlyItsHost(variables: String, expected: [String]) throws {
+    let text = #"{"_meta":{"hostvars":{"h":{\#(variables)},"z":{}}}}"#
+    let inventory = try AnsibleInventory(Bytes(text.utf8), file: "f")
+    #expect(lines(inventory) == expected + ["z"])
+    #expect(inventory.warnings.count == 1 - expected.count && inventory.names == ["h", "z"])
   }
 
   @Test func unusableNamesDoNotStopTheImport() throws {
@@ -85,14 +116,20 @@ import YAML
   @Test func exportAppliesAgainAndFlagsChangeOnlyWhatTheyName() throws {
     let host = try HostFlags.parse([
       "--label=a=no", "--label=b=010", "--with=port=22", "--with=host_key=k A==", "--workers=gate",
+      "--allow-user=app", "--allow-user=*",
     ]).applied(to: AddHostRequest(host: "1.10"))
     let tree = JSON.object([.init("hosts", .array([HostFile.entry(host)]))])
     for text in [tree.encoded, YAMLText.lines(tree).joined(separator: "\r\n")] {
       #expect(try HostFile.hosts(in: Bytes(text.utf8), file: "-") == [host])
     }
-    let changed = try HostFlags.parse(["--label=a=", "--with=port=2", "--secret=s"]).applied(
+    let changed = try HostFlags.parse([
+      "--label=a=", "--with=port=2", "--secret=s", "--disallow-user=*", "--allow-user=app",
+      "--allow-user=db",
+    ]).applied(
       to: host)
-    let expected = ["labels.a: no -> (removed)", "options.port: 22 -> 2", "secret: s"]
+    let expected = [
+      "labels.a: no -> (removed)", "options.port: 22 -> 2", "secret: s", "users: app, * -> app, db",
+    ]
     #expect(HostFile.changes(from: host, to: changed) == expected)
   }
 

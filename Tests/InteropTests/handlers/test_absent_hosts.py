@@ -55,7 +55,8 @@ class AbsentHosts(NodeCase):
         self.page("/hosts/-/add?edit=far", _key="edit", labels="rack=b5\ngroup.old=true", **form)
         host("import", str(inventory), "--with", "port=2", "--no-wait")
         found = self.api.ok("GET", "/hosts/far")
-        self.assertEqual(found["labels"], {"group.web": "true", "import.port": "2", "rack": "b5"})
+        labels = {"group.all": "true", "group.web": "true", "import.source": "inventory"}
+        self.assertEqual(found["labels"], labels | {"import.port": "2", "rack": "b5"})
         self.assertEqual(found["connection"]["options"], {"host": HOST, "port": "1"})
         # The flags of earlier imports remain, but the values that have left the inventory do not.
         for own, flags, expected in [

@@ -11,8 +11,8 @@ struct DoctorCommand: ClusterCommand {
       Checks the quorum, progress, versions and Linux control groups (cgroups). On each node, it checks \
       for impairments, and checks the clock, \
       replication lag, disk sync latency, free space, open file limit, certificate and time zone data. \
-      Also warns about unhealthy jobs, absent hosts, undelivered notifications, lagging consumers and \
-      expiring tokens. The command works even if the cluster has no leader.
+      Also warns about unhealthy jobs, absent hosts, hosts that have left their inventory, undelivered \
+      notifications, lagging consumers and expiring tokens. The command works even if the cluster has no leader.
 
       Exits with status 0 if no check failed (there may be warnings), 1 if a check failed, and \
       2 if no node responds.
@@ -58,6 +58,12 @@ struct DoctorCommand: ClusterCommand {
     }
     report.addQuorumIfMissing(roster.status)
     report.addJobsIfMissing()
+    if !roster.status.leader.isEmpty,
+      let hosts = try? await HostList.read(
+        "", timeout: min(cluster.timeout, .seconds(3)), on: cluster)
+    {
+      report.addDepartedHosts(among: hosts.items)
+    }
     let findings = report.findings(of: chosen.map(\.name))
     switch cluster.output {
     case .table, .wide:

@@ -52,6 +52,18 @@ struct DoctorReport {
     )
   }
 
+  /// Adds a warning about the hosts that an import has found missing, but has not removed.
+  mutating func addDepartedHosts(among hosts: [Host]) {
+    let names = hosts.compactMap(\.entry).filter(\.hasLeft).map { "\($0.host) (\($0.source))" }
+    guard !names.isEmpty else { return }
+    add(
+      DiagnoseResponse(
+        check: "inventory", verdict: .warning,
+        finding: "these hosts have left their inventory: \(JobFolder.list(names))",
+        remedy: "repeat 'clusterctl host import' with --prune, or use 'clusterctl host remove NAME'"
+      ))
+  }
+
   func isDown(_ node: String) -> Bool {
     all.contains { $0.node == node && $0.check == "member" && $0.verdict == .bad }
   }

@@ -35,7 +35,8 @@ enum HostText {
   static func lines(_ host: Host) -> [String] {
     let now = TimeText.now()
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "" }
-    let connection = host.connection ?? HostConnection()
+    let connection = host.entry?.connection ?? HostConnection()
+    let isUnused = host.connection == nil && host.definition != nil
     let fields = FieldLine.all([
       "state": state(of: host, now: now), "workers": host.workers.joined(separator: ", "),
       "running": "\(host.running)", "capacity": "\(host.capacity)",
@@ -43,11 +44,20 @@ enum HostText {
       "maintenance": maintenance(of: host), "note": host.maintenance?.note ?? "",
       "version": host.softwareVersion, "booted": moment(host.bootTime),
       "joined": moment(host.createTime), "expires": moment(host.expireTime),
-      "via": connection.launcher, "secret": connection.secret,
+      "aliases": host.aliases.joined(separator: ", "),
+      "via": connection.launcher + (isUnused ? " (not used, because the host has a worker)" : ""),
+      "secret": connection.secret,
       "served by": connection.workerSelector,
       "options": connection.options.map { "\($0.key)=\($0.value)" }.joined(separator: ", "),
+      "allowed users": connection.users.joined(separator: ", "),
+      "recorded key": host.connectionTest?.hostKey ?? "",
     ])
     return ["host \(host.name)"] + fields + host.work.map { "  " + line($0, now: now) }
+  }
+
+  static func aliasLines(of host: Host?) -> [String] {
+    guard let names = host?.aliases, !names.isEmpty else { return [] }
+    return ["the maintenance also covers the machine's other names: \(JobFolder.list(names))"]
   }
 
   private static func maintenance(of host: Host) -> String {
@@ -68,7 +78,9 @@ enum HostText {
     -> [String]
   {
     let (work, length) = (preview.host?.work ?? [], TimeText.duration(duration))
-    var lines = ["in progress: \(work.count)"] + work.map { "  " + line($0, now: now) }
+    var lines =
+      aliasLines(of: preview.host) + ["in progress: \(work.count)"]
+      + work.map { "  " + line($0, now: now) }
     lines.append(
       "scheduled or waiting runs that need this host within \(length): \(preview.runCount)")
     if !preview.runs.isEmpty {

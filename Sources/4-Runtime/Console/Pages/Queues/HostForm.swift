@@ -6,7 +6,7 @@ enum HostForm {
   static let link = Link.hosts / "-" / "add"
 
   static func editButton(_ host: Host, _ context: RequestContext) -> HTML {
-    guard host.connection != nil else { return "" }
+    guard host.definition != nil else { return "" }
     return context.overCluster.button("Edit…", link.with("edit", host.name), for: .admin)
   }
 
@@ -16,17 +16,21 @@ enum HostForm {
     let host: Host =
       isNew
       ? Host() : try await context.read(Methods.HostService.getHost, GetHostRequest(host: name))
-    let old = host.connection ?? HostConnection(launcher: "ssh")
+    let old = host.definition?.connection ?? HostConnection(launcher: "ssh")
     let pairs = "Enter one KEY=VALUE per line, such as"
     let fields = [
       isNew
         ? Field("host", "Name", hint: "Also the default address.").required : .hidden("host", name),
       Field(
-        "labels", "Labels", .lines(2), FormValues.text(of: host.labels), hint: "\(pairs) role=web."),
+        "labels", "Labels", .lines(2), FormValues.text(of: host.definition?.labels ?? []),
+        hint: "\(pairs) role=web."),
       Field("connection.launcher", "Launcher", .text, old.launcher).required,
       Field(
         "connection.options", "Options", .lines(4), FormValues.text(of: old.options),
         hint: "\(pairs) user=deploy, port=2222 or host_key=ssh-ed25519 AAAA…"),
+      Field(
+        "connection.users", "Allowed users", .text, old.users.joined(separator: ", "),
+        hint: "Further accounts that jobs may choose, separated by commas, or * for any."),
       Field("connection.secret", "Name of the secret with the private key", .text, old.secret),
       Field(
         "connection.worker_selector", "Workers that may connect", .text, old.workerSelector,
@@ -40,7 +44,8 @@ enum HostForm {
         launcher: values.text("connection.launcher"),
         options: try values.labels("connection.options"),
         secret: values.text("connection.secret"),
-        workerSelector: HostSelector.text([values.text("connection.worker_selector")]))
+        workerSelector: HostSelector.text([values.text("connection.worker_selector")]),
+        users: values.list("connection.users"))
       return AddHostRequest(
         host: values.text("host"), labels: try values.labels("labels"), connection: connection,
         replace: !isNew)
@@ -49,12 +54,18 @@ enum HostForm {
       form.command = CLICommand("host add", shown.host).option("via", new.launcher)
         .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
         .options("with", new.options.map { "\($0.key)=\($0.value)" })
+        .options("allow-user", new.users)
         .option("secret", new.secret).option("workers", new.workerSelector)
     }
-    return form.submits("Save and test") { values in
-      try await context.perform(Methods.HostService.addHost, request(values))
-      return .done(
-        "Saved the host, and started its connection test.", at: .host(values.text("host")))
+    let hasWorker = host.definition != nil && host.connection == nil
+    if hasWorker {
+      form.about = "The host has a worker, which gets these labels. The connection is not used."
+    }
+    return form.submits(hasWorker ? "Save" : "Save and test") { values in
+      let answer: AddHostResponse = try await context.perform(
+        Methods.HostService.addHost, request(values))
+      let test = answer.testExecution.isEmpty ? "" : ", and started its connection test"
+      return .done("Saved the host\(test).", at: .host(values.text("host")))
     }
   }
 }

@@ -76,6 +76,12 @@ enum HostPages {
       ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
       ("Last boot", .time(host.bootTime)), ("First seen", .time(host.createTime)),
       ("Launcher", host.connection.map { HTML.line(.text($0.launcher), .labels($0.options)) }),
+      ("Allowed users", host.connection.map { .text($0.users.joined(separator: ", ")) }),
+      ("Recorded host key", .code(host.connectionTest?.hostKey ?? "")),
+      (
+        "Shares its maintenance with",
+        HTML(host.aliases.map { .link($0, .host($0)) }, separator: ", ")
+      ),
       ("Will be removed", .time(host.expireTime)),
     ])
     let workerTable = try await WorkerPages.table(
@@ -113,7 +119,11 @@ enum HostPages {
   static func forget(_ context: RequestContext) async throws -> Form {
     let host = try await find(context)
     var form = Form("Remove host \(host.name)", [], context, back: .host(host.name))
-    form.about = """
+    let stays = host.definition != nil && host.connection == nil
+    form.about =
+      stays
+      ? "The host loses its added labels and its connection. It stays in the list, because it has a worker."
+      : """
       The host is removed from the list, and future fleet runs do not wait for it. Its \
       executions are kept, and it reappears if one of its workers reconnects.
       """
@@ -127,7 +137,9 @@ enum HostPages {
     form.command = CLICommand("host forget", host.name)
     return form.submits("Remove") { _ in
       try await context.perform(Methods.HostService.forgetHost, ForgetHostRequest(host: host.name))
-      return .done("Removed host \(host.name).", at: .hosts)
+      return .done(
+        "Removed \(stays ? "the added labels and the connection of " : "")host \(host.name).",
+        at: .hosts)
     }
   }
 
@@ -173,9 +185,12 @@ enum HostPages {
   }
 
   private static func forgetButton(_ host: Host, _ context: RequestContext) -> HTML {
-    guard host.state == .away || host.connection != nil, host.running == 0 else { return "" }
+    let (isAdded, hasWorker) = (host.definition != nil, host.connection == nil)
+    guard host.state == .away || isAdded, host.running == 0 || isAdded && hasWorker else {
+      return ""
+    }
     return context.overCluster.button(
-      "Remove…", Link.host(host.name) / "forget", for: host.connection == nil ? .operator : .admin)
+      "Remove…", Link.host(host.name) / "forget", for: isAdded ? .admin : .operator)
   }
 
   private static func names(_ workers: [String]) -> HTML {

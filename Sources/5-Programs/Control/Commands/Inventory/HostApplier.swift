@@ -4,38 +4,64 @@ internal import Units
 
 /// Stores hosts, and waits for the tests of their connections.
 struct HostApplier: ParsableArguments {
+  typealias Test = (host: String, execution: String)
+
   @Flag(help: "Show the changes without making them or connecting to a host.") var dryRun = false
   @Flag(help: "Do not wait for the connection test.") var noWait = false
 
   /// Returns the definitions of the added hosts by name.
   static func stored(on cluster: Cluster) async throws -> [String: AddHostRequest] {
-    try await HostList.read("", on: cluster).items.reduce(into: [:]) { all, host in
-      guard let connection = host.connection else { return }
-      all[host.name] = AddHostRequest(host: host.name, labels: host.labels, connection: connection)
-    }
+    definitions(of: try await HostList.read("", on: cluster).items)
   }
 
-  /// - Parameter retests: whether to send unchanged hosts too, which tests them again.
+  static func definitions(of hosts: [Host]) -> [String: AddHostRequest] {
+    hosts.reduce(into: [:]) { all, host in all[host.name] = host.entry }
+  }
+
   func apply(
-    _ hosts: [AddHostRequest], over stored: [String: AddHostRequest], retests: Bool = false,
+    _ hosts: [AddHostRequest], over stored: [String: AddHostRequest], retesting: Set<String> = [],
     on cluster: Cluster
   ) async throws {
+    let done = try await store(hosts, over: stored, retesting: retesting, on: cluster)
+    try await wait(for: done.tests, on: cluster)
+  }
+
+  /// - Parameters:
+  ///   - retesting: the hosts to send even if they are unchanged, which tests them again.
+  ///   - skipsRefused: whether to return the refusals of single hosts, instead of throwing the first.
+  func store(
+    _ hosts: [AddHostRequest], over stored: [String: AddHostRequest], retesting: Set<String> = [],
+    skipsRefused: Bool = false, on cluster: Cluster
+  ) async throws -> (tests: [Test], refusals: [Problem]) {
     var cluster = cluster
     cluster.printsWarnings = false
-    var (warnings, tests) = (Set<String>(), [(host: String, execution: String)]())
+    var (tests, refusals, skipped) = ([Test](), [Problem](), Set<String>())
     // The first pass only validates, so that a mistake in a file changes no host.
     for isCheck in dryRun ? [true] : [true, false] {
-      for var host in hosts {
+      for var host in hosts where !skipped.contains(host.host) {
         let (name, changes) = (host.host, HostFile.changes(from: stored[host.host], to: host))
         (host.replace, host.validateOnly) = (stored[name] != nil, isCheck)
-        if retests || !changes.isEmpty {
+        if retesting.contains(name) || !changes.isEmpty {
           do {
             let answer: AddHostResponse = try await cluster.write(Methods.HostService.addHost, host)
-            Terminal.warn(answer.warnings.filter { warnings.insert($0).inserted })
-            if !isCheck { tests.append((name, answer.testExecution)) }
-          } catch var problem as Problem where hosts.count > 1 {
-            problem.message = "host '\(name)': \(problem.message)"
-            throw problem
+            Terminal.warn(answer.warnings)
+            // A host that has a worker is not tested.
+            if !isCheck, !answer.testExecution.isEmpty {
+              tests.append((name, answer.testExecution))
+            }
+          } catch var problem as Problem {
+            if hosts.count > 1 { problem.message = "host '\(name)': \(problem.message)" }
+            guard skipsRefused, problem.status == .data else { throw problem }
+            skipped.insert(name)
+            // Release 0.5.0 accepts no host that has a worker, and has no error code for that.
+            if problem.message.contains("has its own worker") {
+              Terminal.warn([
+                "\(name): skipped until the cluster is upgraded, because the host has a worker"
+              ])
+            } else {
+              refusals.append(problem)
+            }
+            continue
           }
         }
         guard isCheck == dryRun else { continue }
@@ -46,13 +72,12 @@ struct HostApplier: ParsableArguments {
         }
       }
     }
-    if !noWait, !tests.isEmpty { try await wait(for: tests, on: cluster) }
+    return (tests, refusals)
   }
 
   /// Gives up when no test has ended for a minute.
-  private func wait(for tests: [(host: String, execution: String)], on cluster: Cluster)
-    async throws
-  {
+  func wait(for tests: [Test], on cluster: Cluster) async throws {
+    guard !noWait, !tests.isEmpty else { return }
     var (left, errors, progress) = (tests[...], [String](), ContinuousClock.now)
     var shown = Waiting.Reason.unspecified
     while let test = left.first {
@@ -61,8 +86,8 @@ struct HostApplier: ParsableArguments {
       if host.awayReason == .noWorker {
         errors.append(
           "no connected worker can serve host '\(host.name)': check --via and --workers")
-      } else if let result = host.connectionTest, result.execution != test.execution {
-        if !result.error.isEmpty { errors.append(result.error) }
+      } else if host.connectionTest?.execution != test.execution {
+        if let error = host.connectionTest?.error, !error.isEmpty { errors.append(error) }
         progress = .now
       } else if progress.duration(to: .now) > .seconds(60) {
         errors.append(
@@ -85,5 +110,12 @@ struct HostApplier: ParsableArguments {
       "\(errors.count) of \(count) did not pass", excerpt: errors,
       hint: "the settings are stored; 'clusterctl host update NAME' changes them and tests again",
       status: .failed)
+  }
+}
+
+extension Host {
+  /// The labels and the connection of an added host. Release 0.5.0 does not return `definition`.
+  var entry: AddHostRequest? {
+    definition ?? connection.map { AddHostRequest(host: name, labels: labels, connection: $0) }
   }
 }

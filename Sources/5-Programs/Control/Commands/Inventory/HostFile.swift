@@ -41,14 +41,15 @@ enum HostFile {
     let connection = host.connection.flatMap { try? JSON(parsing: $0.json).objectMembers } ?? []
     let all =
       [JSON.Member("name", .string(host.host)), .init("labels", .object(labels))] + connection
-    return .object(all.filter { $0.value != .string("") && $0.value != .object([]) })
+    return .object(all.filter { ![.string(""), .object([]), .array([])].contains($0.value) })
   }
 
   /// Describes each difference, such as `options.port: 22 -> 2222`.
   static func changes(from old: AddHostRequest?, to new: AddHostRequest) -> [String] {
     func values(_ host: AddHostRequest) -> [String: String] {
       (entry(host).objectMembers ?? []).dropFirst().reduce(into: [:]) { values, field in
-        values[field.key] = field.value.text
+        values[field.key] =
+          field.value.text ?? field.value.elements?.compactMap(\.text).joined(separator: ", ")
         for pair in field.value.objectMembers ?? [] {
           values["\(field.key).\(pair.key)"] = pair.value.text
         }

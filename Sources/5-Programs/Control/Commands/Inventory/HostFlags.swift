@@ -14,6 +14,20 @@ struct HostFlags: ParsableArguments {
   var secret: String?
   @Option(help: ArgumentHelp("The workers that may connect (default: all).", valueName: "selector"))
   var workers: String?
+  @Option(
+    help: ArgumentHelp(
+      "An account that jobs may choose as their user, or '*' for any. Repeatable.",
+      valueName: "name"))
+  var allowUser: [String] = []
+  @Option(help: ArgumentHelp("Remove an allowed account. Repeatable.", valueName: "name"))
+  var disallowUser: [String] = []
+
+  /// Returns the labels with which an import remembers `--with`, to distinguish those options from
+  /// values that have left the inventory.
+  func remembered() throws(Problem) -> [Label] {
+    try Self.pairs(with, "--with").filter { AnsibleInventory.options.contains($0.key) }
+      .map { Label("import.\($0.key)", $0.value) }
+  }
 
   func applied(to old: AddHostRequest) throws(Problem) -> AddHostRequest {
     var (host, connection) = (old, old.connection ?? HostConnection(launcher: "ssh"))
@@ -21,9 +35,15 @@ struct HostFlags: ParsableArguments {
     connection.secret = secret ?? connection.secret
     connection.options = connection.options.setting(try Self.pairs(with, "--with"))
     if let workers { connection.workerSelector = HostSelector.text([workers]) }
+    for user in allowUser where !connection.users.contains(user) { connection.users.append(user) }
+    connection.users.removeAll(where: disallowUser.contains)
+    if connection.users.contains("*"), let user = disallowUser.first {
+      throw Problem(
+        "host '\(host.host)' allows every account, including '\(user)'",
+        hint: "add --disallow-user '*', and name the accounts with --allow-user", status: .data)
+    }
     // A later import must not bring back the value that an earlier import remembered.
-    let remembered = try Self.pairs(with, "--with").map { Label("import.\($0.key)", $0.value) }
-      .filter { new in old.labels.contains { $0.key == new.key } }
+    let remembered = try remembered().filter { old.labels[$0.key] != nil }
     host.labels = host.labels.setting(remembered).setting(try Self.pairs(label, "--label"))
     host.connection = connection
     return host
@@ -39,6 +59,8 @@ struct HostFlags: ParsableArguments {
 }
 
 extension [Label] {
+  subscript(key: String) -> String? { first { $0.key == key }?.value }
+
   /// Returns the pairs with these changes, sorted by key. An empty value removes its key.
   func setting(_ changes: [Label]) -> [Label] {
     changes.reduce(self) { pairs, change in

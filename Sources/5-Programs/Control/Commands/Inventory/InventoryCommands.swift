@@ -33,6 +33,7 @@ struct HostUpdate: ClusterCommand {
 
       Examples:
         clusterctl host update web7 --label rack=b4 --with become=
+        clusterctl host update db2 --allow-user postgres --disallow-user app
         clusterctl host update web7
       """)
 
@@ -46,7 +47,7 @@ struct HostUpdate: ClusterCommand {
     guard let old = stored[host] else {
       throw Problem("no host '\(host)' was added with 'clusterctl host add'", status: .missing)
     }
-    try await applier.apply([flags.applied(to: old)], over: stored, retests: true, on: cluster)
+    try await applier.apply([flags.applied(to: old)], over: stored, retesting: [host], on: cluster)
   }
 }
 
@@ -87,65 +88,5 @@ struct HostExport: ClusterCommand {
     let tree = JSON.object([.init("hosts", .array(hosts.map(HostFile.entry)))])
     let names = hosts.map(\.host).joined(separator: "\n")
     Printer(format: cluster.output).tree(tree, name: names) { YAMLText.lines(tree) }
-  }
-}
-
-struct HostImport: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "import", abstract: "Add or update SSH hosts from an Ansible inventory.",
-    discussion: """
-      Each group becomes a label such as group.web=true. The flags apply to every host, but the \
-      inventory's own values take precedence.
-
-      Examples:
-        ansible-inventory --list | clusterctl host import - --secret ssh/key --dry-run
-        clusterctl host import inventory.json --secret ssh/key --with user=deploy
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(
-    help: "The output of 'ansible-inventory --list', or - for standard input.", completion: .file())
-  var file: String
-  @OptionGroup var flags: HostFlags
-  @OptionGroup var applier: HostApplier
-
-  func run(on cluster: Cluster) async throws {
-    let stored = try await HostApplier.stored(on: cluster)
-    // Labels remember these flags, to distinguish them from values that have left the inventory.
-    let given = try HostFlags.pairs(flags.with, "--with")
-      .filter { AnsibleInventory.options.contains($0.key) }
-      .map { Label("import.\($0.key)", $0.value) }
-    func flag(_ key: String, of name: String) -> String? {
-      (stored[name]?.labels ?? []).setting(given).first { $0.key == "import.\(key)" }?.value
-    }
-    let inventory = try AnsibleInventory(HostFile.text(file), file: file) { flag("become", of: $0) }
-    Terminal.warn(inventory.warnings)
-    if inventory.hosts.isEmpty { throw Problem("the inventory has no usable host", status: .data) }
-    let listed = try await HostList.read("", on: cluster).items.filter { $0.connection == nil }
-    let taken = Set(listed.map(\.name)).intersection(inventory.hosts.map(\.name))
-    if !taken.isEmpty {
-      Terminal.warn(["\(JobFolder.list(taken.sorted())): skipped, because the host has a worker"])
-    }
-    let hosts = try inventory.hosts.filter { !taken.contains($0.name) }.map {
-      name, labels, options in
-      // A host keeps what an inventory cannot express, such as its host key.
-      var host = stored[name] ?? AddHostRequest(host: name)
-      host.labels.removeAll { $0.key.hasPrefix(AnsibleInventory.groupPrefix) }
-      host.labels = host.labels.setting(labels + given)
-      host = try flags.applied(to: host)
-      let defaults = AnsibleInventory.options.map { Label($0, flag($0, of: name) ?? "") }
-      let merged = (host.connection?.options ?? []).setting(defaults + options)
-      // Somebody may have chosen another account since, in the console or in a host file.
-      for one in merged where ["user", "become"].contains(one.key) && defaults.contains(one) {
-        guard host.connection?.options.contains(one) == false else { continue }
-        throw Problem(
-          "host '\(name)' no longer has \(one.key)=\(one.value), which an earlier import set",
-          hint: "choose its account with 'clusterctl host update \(name) --with \(one.key)=NAME'",
-          status: .data)
-      }
-      host.connection?.options = merged
-      return host
-    }
-    try await applier.apply(hosts, over: stored, on: cluster)
   }
 }

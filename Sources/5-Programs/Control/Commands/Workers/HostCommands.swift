@@ -51,13 +51,16 @@ struct HostList: ListCommand {
       listing.limited(hosts.items), names: \.name, table: HostText.table)
   }
 
-  static func read(_ filter: String, limit: Int = Listing<Host>.maximum, on cluster: Cluster)
+  static func read(
+    _ filter: String, limit: Int = Listing<Host>.maximum, timeout: TimeSpan? = nil,
+    on cluster: Cluster
+  )
     async throws -> Listing<Host>
   {
     try await Listing<Host>(limit: limit, filter: filter) { size, token in
       let page: ListHostsResponse = try await cluster.read(
         Methods.HostService.listHosts,
-        ListHostsRequest(pageSize: size, pageToken: token, filter: filter))
+        ListHostsRequest(pageSize: size, pageToken: token, filter: filter), timeout: timeout)
       return (page.hosts, page.nextPageToken)
     }
   }
@@ -108,7 +111,8 @@ struct HostForget: ClusterCommand {
     abstract: "Forget a host that is away, or remove an SSH host.",
     discussion: """
       Removes the host from the host list and from runs on multiple hosts. Its executions are \
-      kept, and it reappears if one of its workers reconnects.
+      kept, and it reappears if one of its workers reconnects. An SSH host that has a worker only loses its \
+      added labels and its connection.
 
       Examples:
         clusterctl host forget db1
@@ -119,9 +123,21 @@ struct HostForget: ClusterCommand {
   @Argument(help: "The name of the host.", completion: Completion.hosts) var host: String
 
   func run(on cluster: Cluster) async throws {
+    let (answer, line) = try await Self.forget(host, verb: "forgotten", on: cluster)
+    Printer(format: cluster.output).object(answer, name: host) { [line] }
+  }
+
+  /// Returns the response, and a line that says what remains of the host.
+  static func forget(_ host: String, verb: String, on cluster: Cluster) async throws
+    -> (answer: ForgetHostResponse, line: String)
+  {
     let answer: ForgetHostResponse = try await cluster.write(
       Methods.HostService.forgetHost, ForgetHostRequest(host: host))
-    Printer(format: cluster.output).object(answer, name: host) { ["host \(host) forgotten"] }
+    let rest: Host? = try? await cluster.read(
+      Methods.HostService.getHost, GetHostRequest(host: host))
+    let stays =
+      "lost its added labels and its connection, but stays listed, because it has a worker"
+    return (answer, "host \(host) \(rest == nil ? verb : stays)")
   }
 }
 

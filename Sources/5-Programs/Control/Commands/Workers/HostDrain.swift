@@ -50,8 +50,12 @@ struct HostDrain: ClusterCommand {
     let pause: Pause = try await cluster.write(Methods.HostService.drainHost, request)
     if wait { try await follow(on: cluster, since: start) }
     let state = "host \(host) is in maintenance\(ScheduleText.end(of: pause))"
+    let seen: Host? = try? await cluster.read(
+      Methods.HostService.getHost, GetHostRequest(host: host),
+      timeout: min(cluster.timeout, .seconds(3)))
     printer.object(pause, name: host) {
       [state + (wait ? ", and is safe to stop" : "; add --wait to wait until it is safe to stop")]
+        + HostText.aliasLines(of: seen)
         + (pause.untilTime == nil ? ["without --for or --until, its alerts are not silenced"] : [])
     }
   }

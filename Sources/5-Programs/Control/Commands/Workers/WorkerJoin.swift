@@ -122,12 +122,26 @@ struct WorkerJoin: ClusterCommand {
         """
       ])
     }
+    let known: Host? = try? await cluster.read(
+      Methods.HostService.getHost, GetHostRequest(host: host))
+    if let known, known.connection != nil { Terminal.printError(Self.note(aboutSSHHost: known)) }
     let command = service ? line.service : line.foreground
     Printer(format: cluster.output).tree(
       .object([.init("command", .string(command))]), name: command
     ) {
       [command]
     }
+  }
+
+  static func note(aboutSSHHost host: Host) -> String {
+    let labels =
+      host.definition == nil
+      ? "replaces its labels until the cluster is upgraded, so repeat them with --label"
+      : "keeps its labels"
+    return """
+      note: \(host.name) is an SSH host. Its worker \(labels). Commands then run as the worker's user \
+      instead of the SSH account, and a job's own user must be allowed with --user
+      """
   }
 
   private func addresses(_ cluster: Cluster) async throws -> [Address] {

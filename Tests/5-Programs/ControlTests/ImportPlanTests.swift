@@ -1,0 +1,127 @@
+import ArgumentParser
+import Messages
+import Testing
+import Units
+
+@testable import Control
+
+@Suite struct ImportPlanTests {
+  private struct Hosts {
+    var stored: [String: AddHostRequest] = [:]
+    var warnings: [String] = []
+    var vanished: [String] = []
+
+    /// Each host as its name, its source and its groups other than `all`.
+    var summary: String {
+      stored.values.map { host in
+        let groups = host.labels.filter { $0.key.hasPrefix("group.") }.map { $0.key.dropFirst(6) }
+        return "\(host.host)@\(host.source):" + (host.hasLeft ? "left" : "")
+          + groups.filter { $0 != "all" || host.hasLeft }.joined(separator: ",")
+      }.sorted().joined(separator: " ")
+    }
+
+    /// Imports words such as `HOST:GROUP,GROUP` and `HOST:GROUP:ADDRESS`, and flags.
+    mutating func load(_ line: String) throws {
+      let words = line.split(separator: " ").map(String.init)
+      let command = try HostImport.parse(["-"] + words.filter { $0.hasPrefix("--") })
+      var (variables, groups) = ([JSON.Member](), [String: [JSON]]())
+      for word in words where !word.hasPrefix("--") {
+        let parts = word.split(separator: ":").map(String.init)
+        let address = parts.dropFirst(2).map { JSON.Member("ansible_host", .string($0)) }
+        variables.append(.init(parts[0], .object(address)))
+        for group in parts[1].split(separator: ",") {
+          groups[String(group), default: []].append(.string(parts[0]))
+        }
+      }
+      let meta = JSON.Member("_meta", .object([.init("hostvars", .object(variables))]))
+      let tree = JSON.object(
+        [meta] + groups.map { JSON.Member($0.key, .object([.init("hosts", .array($0.value))])) })
+      let plan = try ImportPlan(
+        AnsibleInventory(Bytes(tree.encoded.utf8), file: "-"), file: "dir/i.json",
+        source: command.source,
+        isComplete: command.prune || command.source != nil, flags: command.flags, stored: stored)
+      (warnings, vanished) = (plan.warnings, plan.vanishedGroups(of: stored))
+      for host in plan.hosts + plan.left { stored[host.host] = host }
+    }
+  }
+
+  @Test(arguments: [
+    // Hosts leave, return, and are renamed.
+    ("a:web b:web; a:web", "a@i:web b@i:left", "b: left the source 'i'"),
+    ("a:web b:web; a:web; a:web", "a@i:web b@i:left", "b: left the source 'i'"),
+    ("a:web b:web; a:web; a:web b:db", "a@i:web b@i:db", ""),
+    (
+      "a:web:ip; b:web:ip", "a@i:left b@i:web",
+      "a: left the source 'i', which now has that address as 'b'"
+    ),
+    ("a:web; --prune", "a@i:left", "a: left"),
+    // A skipped host has not left.
+    ("a:web b:web; a:web b:web:{{x}} --prune", "a@i:web b@i:web", ""),
+    // An inventory with --limit takes nothing away, unless the user says that it is complete.
+    ("a:web b:db c:db; a:web", "a@i:web b@i:db c@i:db", "b, c: not in this inventory, and kept"),
+    ("a:web b:db --secret=k; a:web --secret=other", "a@i:web b@i:db", "b: not in this inventory"),
+    ("a:web b:db c:db; a:web --source=i", "a@i:web b@i:left c@i:left", "b, c: left"),
+    ("a:web b:web; c:db; a:web b:web c:db", "a@i:web b@i:web c@i:db", ""),
+    // Other inventories are other sources.
+    ("a:web; b:db --prune; a:web --prune", "a@i:web b@i-2:db", ""),
+    ("a:web; a:web --source=p", "a@p:web", ""),
+    (
+      "a:web --source=p; a:mon b:mon --source=q", "a@p:web b@q:mon",
+      "a: skipped, because the host belongs"
+    ),
+    ("a:web --source=p; a:web:ip --source=q", "a@p:web", "a: skipped, because the host belongs"),
+    ("a:web; a:mon", "a@i:mon", "a: this inventory removes"),
+    ("a:web --source=p; a:mon --source=p", "a@p:mon", ""),
+  ])
+  func importsKeepHostsInStep(imports: String, expected: String, warning: String) throws {
+    var hosts = Hosts()
+    for line in imports.split(separator: ";") { try hosts.load(String(line)) }
+    #expect(hosts.summary == expected)
+    #expect(hosts.warnings.count == (warning.isEmpty ? 0 : 1))
+    #expect(hosts.warnings.allSatisfy { $0.hasPrefix(warning) }, "\(hosts.warnings)")
+  }
+
+  @Test func hostWithoutASourceIsNamedButNeverLeaves() throws {
+    var hosts = Hosts()
+    hosts.stored["old"] = AddHostRequest(host: "old", labels: [Label("group.web", "true")])
+    hosts.stored["own"] = AddHostRequest(host: "own")
+    try hosts.load("a:web --prune")
+    #expect(hosts.summary == "a@i:web old@:web own@:")
+    #expect(hosts.warnings.map { $0.prefix(16) } == ["old: not in this"])
+  }
+
+  @Test func hostWithTooManyGroupsIsSkippedAndStays() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web")
+    try hosts.load("a:web --prune b:" + (1...63).map { "g\($0)" }.joined(separator: ","))
+    #expect(hosts.summary == "a@i:web b@i:web")
+    #expect(hosts.warnings.map { $0.prefix(10) } == ["b: skipped"])
+  }
+
+  @Test func emptyInventoryDoesNotChooseAmongSources() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web")
+    try hosts.load("b:db")
+    #expect(throws: Problem.self) { try hosts.load("--prune") }
+  }
+
+  @Test func jobsThatMentionAVanishedGroupOrARemovedHostAreNamed() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web,db")
+    try hosts.load("a:web")
+    let selectors = ["NOT group.db=true", "group.db2 = true", #"(host = "b")"#, "rack = b"]
+    var jobs = selectors.enumerated().map { index, selector in
+      var job = Job(name: "j\(index)")
+      job.placement = Placement(required: selector)
+      return job
+    }
+    jobs[3].steps = [FlowStep(on: "group.db != true")]
+    jobs[1].steps = [FlowStep(on: "a,b")]
+    let expected = [
+      "no imported host has the label group.db any longer, so it selects and excludes nothing in these "
+        + "jobs: j0, j3",
+      "these jobs still name host 'b': j1, j2",
+    ]
+    #expect(ImportPlan.warnings(vanished: hosts.vanished, removed: ["b"], jobs: jobs) == expected)
+  }
+}
