@@ -30,6 +30,13 @@ struct FormTests {
       .split(separator: "\r\n", omittingEmptySubsequences: false)
   }
 
+  /// The command may have run over SSH or in a container, where the worker's account does not apply.
+  @Test func aCommandWithoutAUserIsNotAttributedToTheWorker() {
+    var notification = NotificationContent(kind: .failed, job: "j", time: Self.now)
+    notification.command = "x"
+    #expect(notification.rows.first { $0.hasPrefix("User") }?.hasSuffix("default account)") == true)
+  }
+
   @Test(arguments: texts.indices) func anyTextMakesTheSameHeadersAndSafeLines(_ index: Int) {
     func names(_ lines: [Substring]) -> [Substring] {
       lines.prefix { !$0.isEmpty }.filter { $0.first != " " }.map { $0.prefix { $0 != ":" } }

@@ -16,6 +16,7 @@ import Units
     copy.condition = #"outputs.list.rows > 0 AND params.a = "results.list" OR results.lists.n = 1"#
     (copy.user, copy.launcher, copy.retryDelay) = ("deploy", "ssh", .zero)
     copy.environment = [Label("DB_PASSWORD", "hunter2"), Label("TEXT", " two\nlines")]
+    (copy.expectReboot, copy.keepBackground) = (true, true)
     copy.launcherOptions = [Label("host", "db1")]
     copy.secrets = [SecretReference(name: "a", delivery: .file("A")), SecretReference(name: "b")]
     (list.shareWorkspace, list.retryScope, copy.spread, copy.repeatOnChange) = (

@@ -125,6 +125,46 @@ import Units
     #expect(warnings(Job(command: "a\nb", shell: "/usr/bin/python3")) == [])
   }
 
+  @Test func successExitCode255IsNoWayToReboot() throws {
+    var patch = try flow("patch -- apt-get upgrade", "boot:patch -- reboot", "plain:boot")
+    (patch.edition, patch.successExitCodes) = (2027, [255])
+    let found = warnings(patch)
+    #expect(found.map(\.code) == [.rebootNotExpected] && found.first?.subjects == ["expectReboot"])
+    for text in ["steps 'patch', 'boot': 255 ", "in every step", "expectReboot"] {
+      #expect(found.first?.message.contains(text) == true, "\(text)")
+    }
+    #expect(warnings(patch) { $0.steps[1].expectReboot = true }.count == 1)
+    #expect(warnings(patch) { ($0.steps[1].expectReboot, $0.successExitCodes) = (true, [1]) } == [])
+    #expect(warnings(patch) { $0.launcher = "podman" } == [])
+    let direct = warnings(Job(command: "x")) { ($0.launcher, $0.successExitCodes) = ("ssh", [255]) }
+    #expect(direct.first?.message.contains("clusterctl host add") == true)
+  }
+
+  @Test(arguments: [
+    "reboot", "apt-get -y upgrade && sudo -n /sbin/reboot -f", "shutdown -r +1 'for updates'",
+    "(sleep 5; systemctl --no-block reboot) >/dev/null 2>&1 &", "reboot >/dev/null 2>&1 # it's due",
+    "if [ -e /run/reboot-required ]; then reboot; fi", "# it's due\nsudo \\\n  reboot",
+  ])
+  func aVisibleRebootMustBeExpected(command: String) {
+    let job = Job(command: command, edition: 2027)
+    #expect(warnings(job).map(\.code) == [.rebootNotExpected])
+    #expect(warnings(job) { $0.expectReboot = true } == [])
+    #expect(warnings(job) { $0.retry = RetryPolicy(onLost: .fail) } == [])
+    let steps = [FlowStep(name: "a", command: "x"), FlowStep(name: "b", command: command)]
+    let flow = Job(steps: steps, edition: 2027)
+    #expect(warnings(flow).map { $0.message.prefix(9) } == ["step 'b':"])
+    #expect(warnings(flow) { $0.steps[1].expectReboot = true } == [])
+  }
+
+  @Test(arguments: [
+    "last reboot", "ssh db1 'sync; reboot'", #"echo "a \"; reboot""#, "x # then; reboot",
+    "shutdown -c", "systemctl status reboot", "case $1 in\nreboot) x;;\nesac", "./reboot-check",
+    "cat <<E\nreboot required\nE",
+  ])
+  func mentioningARebootIsNoReboot(command: String) {
+    #expect(warnings(Job(command: command, edition: 2027)) == [])
+  }
+
   @Test func keysWithoutEffect() throws {
     func idle(_ job: Job, _ change: (inout Job) -> Void = { _ in }) -> [String] {
       var job = job
@@ -133,6 +173,9 @@ import Units
     }
     let keys = Job(handler: "h", stopOnError: true, mayMove: false, cleanupScope: .run)
     #expect(idle(keys) == ["mayMove", "stopOnError", "cleanupScope"])
+    let remote = Job(handler: "h", sshHosts: true, interruptionUsesRetry: false)
+    #expect(idle(remote) == ["sshHosts", "interruptionUsesRetry"])
+    #expect(idle(remote) { ($0.handler, $0.command) = ("", "x") } == [])
     let shared = try flow("sub share-workspace")
     #expect(idle(shared) == ["shareWorkspace"] && idle(shared) { $0.workspace = true } == [])
     #expect(idle(try flow("plain share-workspace")) { $0.workspace = true } == ["shareWorkspace"])

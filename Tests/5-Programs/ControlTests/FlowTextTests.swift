@@ -36,6 +36,40 @@ import Units
     #expect(try JobEditor.read(values, into: stored).target == wanted)
   }
 
+  @Test func omittedHostsAreNamedWithTheirReason() {
+    let omitted = [OmittedHosts(reason: .sshHost, hosts: ["db1", "db2"], hostCount: 2)]
+    let (sentence, run) = (omitted[0].inWords, Execution(id: "P", omittedHosts: omitted))
+    let nodes = [FlowNode(execution: run), host("a", .completed, wave: 1)]
+    var progress = FlowProgress()
+    #expect(progress.update(nodes).lines.map(\.text) == [" " + sentence, " wave 1 of 1  ✓ a"])
+    #expect(progress.update(nodes).lines.isEmpty)
+    #expect(FlowText.summary(nodes) == "1 of 1 COMPLETED; 2 more left out")
+    #expect(FlowText.relatives(of: run).contains("omitted  " + sentence))
+    let plan = RunPlan(parts: [RunPlan.Part(omittedHosts: omitted)])
+    #expect(PlanText.lines(plan, PlanDetails()).contains { $0.hasSuffix(sentence) })
+    #expect(String(decoding: plan.html().bytes, as: UTF8.self).contains("db2"))
+  }
+
+  @Test func aRebootIsReportedOnceAndIsNoLostWorker() {
+    var rebooting = host("a", .running, wave: 1)
+    rebooting.execution = Execution(id: "A", state: .running, awaitingReboot: true)
+    rebooting.execution?.workerHost = "a"
+    rebooting.execution?.workerLostTime = .epoch
+    let nodes = [FlowNode(execution: Execution(id: "P", state: .blocked)), rebooting]
+    var progress = FlowProgress()
+    let first = progress.update(nodes)
+    #expect(first.lines.map(\.text) == [" waiting for a to reboot"])
+    #expect(first.current.contains("▸ a rebooting") && progress.update(nodes).lines.isEmpty)
+    #expect(rebooting.execution.map(ExecutionText.reason) == "waiting for a to reboot")
+    #expect(rebooting.why == "Waiting for the host to reboot")
+  }
+
+  @Test func aOneOffCommandCanExpectAReboot() async throws {
+    let run = try await RunShortcut.asyncParse(["--expect-reboot", "--", "reboot"])
+    #expect(try await run.oneOff.request(with: run.command).expectReboot)
+    #expect(throws: Problem.self) { try run.oneOff.checkUnused() }
+  }
+
   @Test func eachWaveIsPrintedOnceWhenItHasEnded() {
     var progress = FlowProgress()
     var nodes = [

@@ -178,6 +178,16 @@ import YAML
     }
   }
 
+  @Test func upgradeExplainsTheKeysForSSHHostsAndLaunchers() {
+    let job = Job(name: "j", target: Target(mode: .all), command: "x", launcher: "podman")
+    let lines = JobUpgrade.lines(for: job, in: StoredJobs()).filter {
+      $0.contains("# without this")
+    }
+    #expect(
+      Set(lines.map { $0.prefix { $0 != "#" } })
+        == ["sshHosts: false  ", "interruptionUsesRetry: true  "])
+  }
+
   @Test func upgradeKeepsThePartsOfAListenerThatAnEarlierReleaseDeployed() {
     let stored = StoredJobs(declared: ["on"], events: ["on": "execution.failed"])
     let lines = JobUpgrade.lines(for: Job(name: "on", handler: "on.sh"), in: stored)

@@ -31,6 +31,10 @@ import Units
         name: "a", spread: true, shareWorkspace: false, retryScope: .flow, undoesAll: true,
         inputs: [Label("x", "item")])
     ),
+    (
+      "a expect-reboot keep-background -- x",
+      FlowStep(name: "a", command: "x", expectReboot: true, keepBackground: true)
+    ),
     ("a -1", FlowStep(name: "a", payload: Bytes("-1".utf8))),
   ])
   func textFormKeepsEveryField(text: String, step: FlowStep) {

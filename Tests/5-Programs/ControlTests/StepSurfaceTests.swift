@@ -16,7 +16,8 @@ import Units
       {"name": "none", "job": "k", "needs": ["a"], "payload": [1], "forEach": "/payload", "parallel": 2,
        "allowFailure": true, "condition": "outputs.a.rows > 0", "spread": true, "shareWorkspace": false,
        "repeatOnChange": false, "retryScope": "commands", "inputs": {"n": "item", "rows": "outputs.a.rows"}},
-      {"name": "all", "command": "x", "when": "failure", "undoes": "all"},
+      {"name": "all", "command": "x", "when": "failure", "undoes": "all", "keepBackground": true},
+      {"name": "boot", "command": "x", "needs": ["a"], "expectReboot": true},
       {"name": "b", "command": "x", "when": "failure", "undoes": ["all"]},
       {"name": "c", "command": "x", "when": "failure", "undoes": ["none"]},
       {"name": "d", "command": "x", "when": "always", "undoes": "none"}]}

@@ -19,7 +19,7 @@ extension NotificationContent {
       ("Status", PlainText.lines(status)), ("Next step", PlainText.lines(nextStep)),
       ("Time", shownTime), ("Host", name(host)), ("Last worked", lastSuccess),
       ("Since then", shownChanges),
-      ("User", user.isEmpty && !command.isEmpty ? "(the worker's default)" : name(user)),
+      ("User", user.isEmpty && !command.isEmpty ? "(the default account)" : name(user)),
       ("Description", shownDescription), ("Command", shownCommand), ("Handler", name(handler)),
       ("Execution", name(execution)),
     ]

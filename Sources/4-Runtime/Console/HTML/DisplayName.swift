@@ -25,6 +25,7 @@ enum DisplayName {
     "OUTPUT_AMBIGUOUS": "Ambiguous output", "HOST_UNSUITABLE": "Host cannot run the job",
     "OUTPUT_MISSING": "Output missing", "OUTPUT_DENIED": "Output of another module",
     "NO_HOSTS": "Not enough matching hosts", "OUTPUT_LIMIT": "Output limit exceeded",
+    "NO_REBOOT": "Host did not reboot in time",
     "POISONED": "Too many attempts were lost or ran out of memory",
     "STOPPED": "Stopped after too many failures", "TOTAL_TIMEOUT": "Total timeout exceeded",
     // Why a listener did not start

@@ -3,8 +3,9 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Finds the keys of a job that have no effect, and the places where a job without an edition relies on a
-/// risky default (see docs/reference/editions.md). It reads commands, so it runs on another thread.
+/// Finds the keys of a job that have no effect, reboots that the job does not expect, and the places
+/// where a job without an edition relies on a risky default (see docs/reference/editions.md). It reads
+/// commands, so it runs on another thread.
 struct DefinitionWarnings {
   private let jobs: [String: Job]
   /// The outputs that each job visibly writes, by the job's name.
@@ -21,7 +22,8 @@ struct DefinitionWarnings {
   /// A quick test that excludes most jobs.
   static func mayApply(to job: Job) -> Bool {
     !job.steps.isEmpty || job.hasShellLines || !job.event.isEmpty
-      || idleKeys(of: job).contains(where: \.isIdle)
+      || idleKeys(of: job).contains(where: \.isIdle) || job.successExitCodes.contains(255)
+      || RebootCommand.isMentioned(in: job.command)
   }
 
   mutating func warnings(about job: Job) -> [Warning] {
@@ -31,6 +33,7 @@ struct DefinitionWarnings {
     }
     let traps = job.knownEdition == .none ? hostTraps(of: job) + traps(of: job) : []
     return idle + idleStepKeys(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
+      + Self.reboots(of: job).compactMap { $0.warning(.rebootNotExpected) }
       + traps.compactMap { $0.warning(.riskyDefault) }
   }
 
@@ -63,6 +66,15 @@ struct DefinitionWarnings {
       ("strictOutputs", job.strictOutputs), ("repeatOnChange", job.repeatOnChange),
     ].map { ($0, $1 != nil && job.steps.isEmpty, "the job has no steps") } + [
       ("stopOnError", job.stopOnError != nil && !job.runsCommands, "the job has no command"),
+      (
+        "sshHosts", job.sshHosts != nil && !job.isCommand && job.steps.isEmpty,
+        "only commands run on SSH hosts"
+      ),
+      (
+        "interruptionUsesRetry",
+        job.interruptionUsesRetry != nil && !job.runsCommands && job.launcher.isEmpty,
+        "the job has no command and no launcher"
+      ),
       (
         "cleanupScope",
         job.cleanupScope != .unspecified && !job.steps.contains { $0.when == .failure },
@@ -100,6 +112,36 @@ struct DefinitionWarnings {
             && (!$0.runsJob || job(of: $0)?.steps.isEmpty == true
               || $0.retries == nil && $0.retryDelay == nil)
         }, "retryScope has no effect unless the step runs a flow and has retries"),
+    ]
+  }
+
+  // MARK: Reboots
+
+  private static func reboots(of job: Job) -> [Finding] {
+    // A command without a launcher runs over SSH whenever a run selects an SSH host.
+    let commands = (job.steps + [FlowStep(command: job.command)]).filter { !$0.command.isEmpty }
+      .map { (step: $0, work: $0.name.isEmpty ? job : job.running(step: $0.name)) }
+      .filter { ["", "ssh"].contains($0.work.launcher) && $0.work.isolation != .sandbox }
+      .filter { !$0.work.expectReboot }
+    let acceptsLoss = job.successExitCodes.contains(255)
+    let rebooting = commands.filter {
+      job.retry?.onLost != .fail && !acceptsLoss && RebootCommand.isRun(by: $0.step.command)
+    }
+    let advice =
+      "set expectReboot: true" + (job.steps.isEmpty ? "" : " on the step that reboots")
+      + ((acceptsLoss ? commands : rebooting).allSatisfy(\.work.launcher.isEmpty)
+        ? "" : ", and use a host from 'clusterctl host add' instead of the launcher")
+    return [
+      Finding(
+        "expectReboot", acceptsLoss ? commands.map(\.step) : [],
+        """
+        255 is a success exit code, so a lost SSH connection counts as a success\
+        \(job.steps.isEmpty ? "" : " in every step"), even if it interrupts the command: remove 255; \
+        for a reboot, \(advice)
+        """),
+      Finding(
+        "expectReboot", rebooting.map(\.step),
+        "the command reboots its host, so its attempt may be lost and repeated: \(advice)"),
     ]
   }
 

@@ -36,6 +36,7 @@ enum ExecutionText {
       let name = execution.cancelling ? "being cancelled" : waiting.reason.protoName ?? ""
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
+    if execution.awaitingReboot, !execution.cancelling { return execution.rebootText }
     if !execution.stopError.isEmpty { return "the launcher cannot stop the command" }
     if execution.workerLostTime != nil { return "the worker stopped responding" }
     if execution.cancelling { return "being cancelled" }

@@ -169,6 +169,7 @@ struct ExecutionRun: ClusterCommand {
       if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
         Terminal.warn(["the execution is waiting: \(waiting.detail)"])
       }
+      Terminal.warn(made.omissions)
       return Printer(format: cluster.output).object(made, name: made.id) {
         [duplicateLine(made) ?? "execution \(made.id)"]
       }
@@ -205,7 +206,9 @@ struct ExecutionRun: ClusterCommand {
       let answer: EnqueueResponse = try await cluster.write(
         Methods.ExecutionService.enqueue, request)
       var made = Execution(id: answer.execution, state: answer.state)
-      if !wait, !made.id.isEmpty, [.json, .yaml].contains(cluster.output) {
+      // A blocked execution may be a run on many hosts, whose omitted hosts have to be reported.
+      if !wait, !made.id.isEmpty, made.state == .blocked || [.json, .yaml].contains(cluster.output)
+      {
         // The execution exists even if it cannot be read, so a failed read must not fail the
         // command.
         let read = try? await cluster.execution(made.id, withPayload: true)

@@ -43,6 +43,7 @@ enum ExecutionWaiter {
   ) async throws {
     var pause = TimeSpan.seconds(1)
     var reportedReason = Waiting.Reason.unspecified
+    var wasRebooting = false
     while true {
       try await Task.sleep(for: .microseconds(pause.microseconds))
       pause = min(.seconds(10), TimeSpan(microseconds: pause.microseconds * 3 / 2))
@@ -57,7 +58,10 @@ enum ExecutionWaiter {
       if let waiting, reason != reportedReason, reason != .unspecified, reason != silent {
         Terminal.printError("execution \(execution) is waiting: \(text(waiting))")
       }
-      reportedReason = reason
+      if state.awaitingReboot, !wasRebooting {
+        Terminal.printError("execution \(execution) is \(state.rebootText)")
+      }
+      (reportedReason, wasRebooting) = (reason, state.awaitingReboot)
     }
   }
 

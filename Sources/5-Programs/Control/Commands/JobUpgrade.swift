@@ -30,6 +30,8 @@ struct JobUpgrade: ClusterCommand {
     "repeatOnChange": "a requeue also repeats the steps whose inputs change",
     "cleanupScope": "failure steps wait for the outcome of the whole run",
     "includeParts": "only the event of a whole multi-host run starts the job",
+    "sshHosts": "all hosts, or a selector that only excludes, includes the SSH hosts",
+    "interruptionUsesRetry": "an interrupted launcher is repeated without using a retry",
     "spread": "it stays on the run's host, unless its job chooses its own workers",
     "shareWorkspace": "a sub-flow has its own workspace",
     "retryScope": "retries apply to a sub-flow as a whole",

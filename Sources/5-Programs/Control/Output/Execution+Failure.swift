@@ -9,10 +9,19 @@ extension Execution {
       case "REPORT_REJECTED": "the cluster rejected the handler's report"
       case "POISONED": "too many attempts in a row were lost or ran out of memory"
       case "ATTEMPT_LOST": "the attempt was lost, and the job does not retry lost attempts"
+      case "NO_REBOOT" where error.isEmpty: "the host did not come back from a reboot in time"
       case _ where error.isEmpty && (state == .failed || state == .timeout):
         endReason.lowercased().split(separator: "_").joined(separator: " ")
       default: ""
       }
     return [reason, error].filter { !$0.isEmpty }.joined(separator: ": ")
+  }
+
+  /// The sentences about the hosts that the run has left out.
+  var omissions: [String] { omittedHosts.map { LogText.printable($0.inWords) } }
+
+  /// What an attempt with `awaitingReboot` is doing.
+  var rebootText: String {
+    "waiting for \(workerHost.isEmpty ? "the host" : LogText.printable(workerHost)) to reboot"
   }
 }

@@ -24,7 +24,7 @@ enum AbandonForm {
         abandon the attempt.
         """, actions: button(execution, context))
     }
-    guard let since = execution.workerLostTime else { return "" }
+    guard let since = execution.workerLostTime, !execution.awaitingReboot else { return "" }
     return .callout(
       .warning,
       """

@@ -48,6 +48,7 @@ extension Execution {
       return isRunningFlow
         ? .excerpt(DisplayName.message(waiting.detail)) : waiting.html(bytes: 160)
     }
+    if awaitingReboot { return "Waiting for the host to reboot" }
     if !stopError.isEmpty { return "Launcher cannot stop the command" }
     if workerLostTime != nil { return "Worker is not responding" }
     if !reportError.isEmpty { return "Report not accepted: \(HTML.excerpt(reportError))" }

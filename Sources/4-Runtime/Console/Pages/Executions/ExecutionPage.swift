@@ -31,7 +31,7 @@ enum ExecutionPage {
         .heading(title, actions: actions), verdict(execution, context.now),
         #"<p class="about">\#(story(execution))</p>"#,
         execution.failedPart?.callout ?? "", try await WaitRemedy.callout(execution, context),
-        AbandonForm.callout(execution, context), try await flow.html(),
+        AbandonForm.callout(execution, context), flow.omissions, try await flow.html(),
         try await ExecutionDefinition.html(execution, context),
         attempts(execution, shown: attempt, context),
         try await LogRequests.section(

@@ -22,6 +22,14 @@ struct FlowSections {
   private var hasHosts: Bool { members.first?.host.isEmpty == false }
   private var hasSteps: Bool { members.first?.step.isEmpty == false }
 
+  /// The warnings about the hosts that the run or its steps have left out.
+  var omissions: HTML {
+    let ofSteps = members.filter { !$0.step.isEmpty }.flatMap { node in
+      node.execution?.omittedHosts.map { "step '\(node.step)': \($0.inWords)" } ?? []
+    }
+    return .warnings(execution.omittedHosts.map(\.inWords) + ofSteps)
+  }
+
   /// The button that reruns the execution. A member links to its parent instead, because only a
   /// whole flow can be rerun.
   var requeueButton: HTML {

@@ -26,6 +26,9 @@ enum OneOffForm {
         "placement.required", "Hosts", .text, earlier.placement?.required ?? "",
         hint: "Host names such as db1,db2, or a filter on worker labels such as role = web."),
     ]
+    let reboot = Field(
+      "expect_reboot", "Expect a reboot", .checkbox,
+      hint: "The command reboots its host, and succeeds when the host is back with a new boot ID.")
     let process = [
       Field("user", "User", hint: "Default: the worker's user."),
       Field(
@@ -42,11 +45,13 @@ enum OneOffForm {
     ]
     let target = rows.map { $0.field(start).under($0.path == "target" ? "" : "Waves") }
     var form = Form(
-      "Run a command", main + target + process.map { $0.under("User, environment and limits") },
+      "Run a command",
+      main + [reboot] + target + process.map { $0.under("User, environment and limits") },
       context, back: .executions)
     form.about = "Runs a command once, without creating a job. The audit log records the command."
     if !earlier.id.isEmpty {
-      form.about += " <b>The user, directory, environment and timeout were not copied.</b>"
+      form.about +=
+        " <b>The user, directory, environment, timeout and reboot setting were not copied.</b>"
     }
     @Sendable func request(_ values: FormValues) throws(Failure) -> RunCommandRequest {
       let on = HostSelector.text([values.text("placement.required")])
@@ -57,7 +62,7 @@ enum OneOffForm {
         directory: values.text("directory"), environment: try values.labels("environment"),
         timeout: try values.duration("timeout"), queue: values.text("queue"),
         priority: priority == 5 ? 0 : priority, labels: try values.labels("labels"),
-        edition: edition.rawValue)
+        edition: edition.rawValue, expectReboot: values.flag("expect_reboot"))
     }
     if main[0].hiddenText == nil, let shown = try? request(form.values) {
       form.command = command(shown, rows, form.values)
@@ -94,6 +99,6 @@ enum OneOffForm {
       .option("priority", request.priority == 0 ? "" : String(request.priority))
       .options("label", request.labels.map { "\($0.key)=\($0.value)" })
       .option("edition", request.edition == 0 ? "" : String(request.edition))
-      .ending(with: request.command)
+      .flag("expect-reboot", if: request.expectReboot).ending(with: request.command)
   }
 }

@@ -11,7 +11,10 @@ extension RunPlan {
       return (Self.label(ofOverride: change.field), "<b>\(change.after)</b> \(HTML.muted(before))")
     }
     let omitted = truncated ? ["The run has further parts that are not listed here."] : []
-    var html = HTML.warnings(warnings + omitted)
+    let hosts = parts.flatMap { part in
+      part.omittedHosts.map { (part.path.isEmpty ? "" : "step '\(part.path)': ") + $0.inWords }
+    }
+    var html = HTML.warnings(warnings + hosts + omitted)
     if !changes.isEmpty { html += .section("Changed for this run", .facts(changes)) }
     html += .section("What runs", command(of: run) + facts(of: run, jobs[run.path]))
     guard parts.count > 1 else { return html }

@@ -17,6 +17,8 @@ struct StepCard: Hashable, Sendable {
     case retryScope = "retry_scope"
     case user, environment, secrets, launcher
     case launcherOptions = "launcher_options"
+    case expectReboot = "expect_reboot"
+    case keepBackground = "keep_background"
     /// The name of the stored step, if the user has renamed it.
     case renamedFrom = "renamed_from"
   }
@@ -75,6 +77,8 @@ struct StepCard: Hashable, Sendable {
       case .launcher: step.launcher
       case .launcherOptions:
         FormValues.text(of: Passwords.hiding(inVariables: stored.launcherOptions))
+      case .expectReboot: step.expectReboot ? "true" : ""
+      case .keepBackground: step.keepBackground ? "true" : ""
       case .renamedFrom: ""
       }
     }
@@ -160,6 +164,8 @@ struct StepCard: Hashable, Sendable {
 
   private func readProcessSettings(into step: inout FlowStep, at index: Int) throws(Failure) {
     (step.user, step.launcher) = (self[.user], self[.launcher])
+    step.expectReboot = !self[.expectReboot].isEmpty
+    step.keepBackground = !self[.keepBackground].isEmpty
     step.environment = try pairs(.environment, step.environment, index)
     step.launcherOptions = try pairs(.launcherOptions, step.launcherOptions, index)
     let words = self[.secrets].split(whereSeparator: \.isWhitespace)

@@ -12,8 +12,8 @@ struct StepEditor {
     ),
     ("Inputs, workspace and reruns", [.inputs, .repeatOnChange, .shareWorkspace]),
     (
-      "User, environment and launcher",
-      [.user, .launcher, .environment, .launcherOptions, .secrets]
+      "User, environment, launcher and reboot",
+      [.expectReboot, .keepBackground, .user, .launcher, .environment, .launcherOptions, .secrets]
     ),
   ]
 
@@ -195,6 +195,8 @@ struct StepEditor {
     case .launcher: return make("Step launcher", .text, "The job's launcher")
     case .launcherOptions:
       return make("Step launcher options", .lines(2), hint: "One KEY=VALUE per line.")
+    case .expectReboot: return make("This step reboots its host", .checkbox)
+    case .keepBackground: return make("Keep this step's background processes", .checkbox)
     case .renamedFrom: return .hidden(name)
     }
   }

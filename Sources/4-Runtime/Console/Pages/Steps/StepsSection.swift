@@ -49,7 +49,9 @@ enum StepsSection {
     let process = HTML.line(
       step.user.isEmpty ? nil : "as \(HTML.code(step.user))", .labels(step.environment),
       HTML(step.secrets.map { "secret \(HTML.code($0.text))" }, separator: ", "),
-      step.launcher.isEmpty ? nil : "via \(step.launcher)", .labels(step.launcherOptions))
+      step.launcher.isEmpty ? nil : "via \(step.launcher)", .labels(step.launcherOptions),
+      step.expectReboot ? "reboots its host" : nil,
+      step.keepBackground ? "keeps its background processes" : nil)
     return HTML(
       [line, rules, process].filter { !$0.isEmpty }.map { #"<div class="names">\#($0)</div>"# })
   }

@@ -44,6 +44,7 @@ struct ExecutionFlow: ClusterCommand {
       FlowText.table(shown, now: TimeText.now())
     }
     guard cluster.output == .table || cluster.output == .wide else { return }
+    for line in FlowText.omissions(nodes) { Terminal.print(line) }
     Terminal.print(FlowText.summary(nodes) ?? "this execution has no steps, hosts or children")
     if let parent = nodes.first?.parent, !parent.isEmpty {
       Terminal.print("to see its parent: clusterctl execution flow \(parent)")

@@ -30,6 +30,7 @@ struct FlowFollower: Sendable {
         return (ended, try await printer?.finish())
       }
     }
+    if !showsFlow { Terminal.warn(ended.omissions) }
     Printer(format: cluster.output).object(ended, name: ended.id) {
       summary.map { [" " + $0] } ?? ExecutionEnd.lines(ended)
     }

@@ -20,6 +20,11 @@ struct FlowProgress {
       let text = LogText.printable("\(run.job) continues \(run.runHostText ?? "")")
       report("\(run.id) moved \(run.lostHosts.count)", text, at: nil)
     }
+    for line in FlowText.omissions(nodes) { report(line, line, at: .epoch) }
+    // `ExecutionWaiter` reports the reboot of the execution itself.
+    for part in nodes.dropFirst().compactMap(\.execution) where part.awaitingReboot {
+      report("\(part.id) reboots \(part.attempt)", part.rebootText, at: nil)
+    }
     if let top = nodes.first?.execution { visit(top.id, path: "") }
     return (news.sorted { $0.time < $1.time }, open.joined(separator: "  "))
   }

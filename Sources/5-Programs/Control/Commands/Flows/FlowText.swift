@@ -44,6 +44,7 @@ enum FlowText {
       case .cancelled: rejection(of: node).map { Table.cut($0, to: 200) } ?? "cancelled"
       case .skipped: "skipped" + (node.unmetCondition.map { ": " + $0 } ?? "")
       case .away, .paused: node.phase.rawValue.lowercased()
+      case .running where node.execution?.awaitingReboot == true: "rebooting"
       default: node.kept ? "kept" : ""
       }
     return LogText.printable(
@@ -74,7 +75,8 @@ enum FlowText {
         [.failed, .failedAllowed, .treatedAsDone, .away].contains(phase) ? ": " + names(some) : ""
       return some.isEmpty ? nil : "\(some.count) \(phase.rawValue)\(list)"
     }
-    let line = parts.joined(separator: ", ")
+    let omitted = top.omittedHosts.reduce(0) { $0 + Int($1.hostCount) }
+    let line = parts.joined(separator: ", ") + (omitted > 0 ? "; \(omitted) more left out" : "")
     guard ExecutionEnd.isEnd(top.state), top.parent.isEmpty,
       !members.unfinished.isEmpty
     else { return line }
@@ -88,6 +90,16 @@ enum FlowText {
     }
     let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
     return "\(line)      to run those again: clusterctl execution requeue \(top.id)\(flag)"
+  }
+
+  /// Returns the sentences about the hosts that the run or its parts have left out.
+  static func omissions(_ nodes: [FlowNode]) -> [String] {
+    var seen = Set<String>()
+    return nodes.flatMap { node in
+      let lead = node.depth == 0 ? "" : LogText.printable(node.title) + ": "
+      return node.execution?.omissions.map { lead + $0 } ?? []
+    }
+    .filter { seen.insert($0).inserted }
   }
 
   static func names(_ nodes: [FlowNode]) -> String {
@@ -106,6 +118,7 @@ enum FlowText {
       lines.append("run      \(execution.run)")
     }
     if let host = execution.runHostText { lines.append("steps    " + LogText.printable(host)) }
+    lines += execution.omissions.map { "omitted  \($0)" }
     if !execution.item.isEmpty { lines.append("item     \(JSONLine.payload(execution.item))") }
     if let part = execution.failedPart {
       lines.append("error    " + LogText.printable(execution.failureText))
@@ -148,6 +161,7 @@ enum FlowText {
 
   private static func why(_ node: FlowNode) -> String {
     guard let execution = node.execution, node.phase != .completed else { return "" }
+    if execution.awaitingReboot { return execution.rebootText }
     if let waiting = execution.waiting { return ExecutionWaiter.text(waiting) }
     if let unmet = node.unmetCondition { return unmet }
     if node.skipped, node.runsOnFailure { return "runs only after a failure" }

@@ -23,6 +23,8 @@ struct OneOffOptions: ParsableArguments {
       "The edition whose defaults apply. Default: $CARILLON_EDITION, or none.",
       valueName: "2027|none"))
   var edition: String?
+  @Flag(help: "The command reboots its host. Succeed when the host is back with a new boot ID.")
+  var expectReboot = false
   @Flag(help: "Print the execution's ID and exit, instead of waiting for the output.")
   var noWait = false
   @Argument(
@@ -43,7 +45,7 @@ struct OneOffOptions: ParsableArguments {
   func checkUnused() throws(Problem) {
     let flags = [
       ("user", !user.isEmpty), ("directory", !directory.isEmpty), ("env", !env.isEmpty),
-      ("edition", edition != nil), ("no-wait", noWait),
+      ("edition", edition != nil), ("expect-reboot", expectReboot), ("no-wait", noWait),
     ]
     guard let flag = flags.first(where: \.1)?.0 else { return }
     let setter = flag == "env" ? "set-env" : flag
@@ -90,7 +92,8 @@ struct OneOffOptions: ParsableArguments {
       user: user, directory: directory,
       environment: try env.map { try Label(flag: $0, of: "--env") },
       timeout: fields.timeouts?.attempt, queue: fields.queue, priority: fields.priority,
-      labels: fields.labels, validateOnly: shared.dryRun, edition: edition.rawValue)
+      labels: fields.labels, validateOnly: shared.dryRun, edition: edition.rawValue,
+      expectReboot: expectReboot)
   }
 
   func run(with shared: ExecutionRun, on cluster: Cluster) async throws {

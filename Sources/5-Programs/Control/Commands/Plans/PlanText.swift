@@ -48,7 +48,10 @@ enum PlanText {
       ("module", [part.module.isEmpty ? "" : part.module + bundle]),
       ("user", [part.command.isEmpty && part.handler.isEmpty ? "" : part.user]),
     ]
-    let places = [("on", plan.ownPlacement(of: part)), ("hosts", hosts(of: part))]
+    let places = [
+      ("on", plan.ownPlacement(of: part)), ("hosts", hosts(of: part)),
+      ("omitted", part.omittedHosts.map(\.inWords)),
+    ]
     return (rows + details.rows(of: part) + places).flatMap { field(indent + $0, $1) }
   }
 
