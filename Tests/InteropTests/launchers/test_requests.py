@@ -48,9 +48,11 @@ class Requests(unittest.TestCase):
     def test_request_that_was_never_sent_has_no_exit_code(self):
         send(f"http://127.0.0.1:{free_port()}/").expect(7, "not_started", "127.0.0.1")
 
-    def test_request_without_a_complete_response_was_interrupted(self):
+    def test_request_whose_connection_drops_was_interrupted(self):
         send("POST URL/drop").expect(52, "interrupted")
-        send("URL/hang", timeout="1s").expect(28, "interrupted", "no complete response within 1s")
+
+    def test_request_that_times_out_is_lost_but_was_not_interrupted(self):
+        send("URL/hang", timeout="1s").expect(28, "disconnected", "no complete response within 1s")
 
     def test_request_behind_a_refused_tunnel_was_never_sent(self):
         send("https://127.0.0.1/", VAR_https_proxy=web.url).expect(56, "not_started", "501")
