@@ -136,6 +136,19 @@ class Podman(Commands, unittest.TestCase):
         self.attempt("true", volumes=f"{shared}:/dev/shm").run().expect()
         self.assertEqual(list(shared.iterdir()), [])
 
+    def test_background_work_finishes_although_the_engine_would_add_an_init(self):
+        init = SHARED / "init"
+        init.write_text('#!/bin/sh\nshift; "$@"; exit\n')
+        init.chmod(0o755)
+        default = f'[ $1 != run ] || {{ shift; set -- run --init --init-path={init} "$@"; }}'
+        attempt = self.attempt("(SLEEP; echo 7 >&3) &", BACKGROUND_MODE="wait")
+        attempt.environment = [path_with("podman", f'{default}; exec /usr/bin/podman "$@"')]
+        call = attempt.run()
+        eventually("the note", lambda: "waiting for these" in call.read("out"))
+        attempt.asleep()
+        attempt.wake()
+        self.assertEqual(call.expect().result, "7\n")
+
     def test_log_names_the_stage_at_which_the_engine_hung(self):
         for verb, stage in ("image", "getting the image"), ("run", "starting the container"):
             attempt = self.attempt("true")

@@ -2,14 +2,13 @@
 
 import shutil
 import signal
-import time
 import unittest
 
 import servers
 import test_commands
 from nodes import eventually
 from servers import SHARED, TOP, SSHServer
-from test_commands import ssh
+from test_commands import path_with, ssh
 
 SHOW = "env; umask; grep -E '^Sig(Ign|Blk)' /proc/self/status"
 # These differ between any two logins.
@@ -102,18 +101,20 @@ class Reports(unittest.TestCase):
         eventually("the last line", lambda: call.read("lines").endswith("30}\n"))
         call.signal(signal.SIGTERM).expect(143)
 
-    def test_outputs_of_a_stopping_command_arrive_several_times_a_second(self):
-        command = """trap 'for n in $(seq 10); do echo a=$n >>$CARILLON_OUTPUT; sleep 0.1; done' TERM
+    def test_outputs_of_a_stopping_command_do_not_wait_for_the_next_second(self):
+        # A pause of one second never ends on this host.
+        path = path_with("sleep", '[ "$1" != 1 ] || set 600; exec /bin/sleep "$1"')
+        command = """trap 'for n in 1 2 3; do echo a=$n >$CARILLON_OUTPUT; SLEEP; done; exit 7' TERM
             SLEEP & wait"""
-        attempt, versions = ssh(command), set()
+        attempt = ssh(command, SSHServer(f"SetEnv={path}"))
         call = attempt.run()
         attempt.asleep()
         call.signal(signal.SIGTERM)
-        while call.process.poll() is None:
-            versions.add(call.read("outputs"))
-            time.sleep(0.01)
-        # One report each second would give the empty, the final and at most two other versions.
-        self.assertGreater(len(versions), 4)
+        for text in "a=1\n", "a=2\n", "a=3\n":
+            eventually(text, lambda text=text: call.read("outputs") == text)
+            attempt.asleep()
+            attempt.wake()
+        call.expect(7)
 
     def test_kept_process_does_not_hold_the_attempt_if_its_directory_is_cleared(self):
         command = "SLEEP & rm -r /dev/shm/carillon-${CARILLON_LAUNCHED#keep-}"
