@@ -64,6 +64,11 @@ class Contents(unittest.TestCase):
             headers = run("readelf", "--sections", "--dynamic", self.tree / "usr/bin" / program)
             self.assertNotRegex(headers, r"\.symtab|\.debug_info|path: \[[^$]")
 
+    def test_launchers_are_executable_and_their_helpers_are_not(self):
+        files = (self.tree / "usr/share/carillon/launchers").iterdir()
+        programs = sorted(file.name for file in files if os.access(file, os.X_OK))
+        self.assertEqual(programs, ["docker", "http", "podman", "ssh"])
+
     def test_depends(self):
         depends = run("dpkg-deb", "--field", DEB, "Depends")
         for wanted in ["libsnappy", "libyaml-0-2", "tzdata", "libnghttp2-14 (>= 1.52.0-1+deb12u"]:
