@@ -71,7 +71,7 @@ extension AddedHostTests {
     install(on: "web1")
     node.send(.drainHost, DrainHostRequest(host: "db1"))
     #expect(host("web1").labels.isEmpty && host("db1-app").maintenance == nil)
-    node.propose(.raiseVersion, RaiseVersionCommand(version: 12).encoded())
+    node.propose(.raiseVersion, RaiseVersionCommand(12).encoded())
     try node.continueReloaded()
     #expect(host("web1").labels == [Label("role", "web")] && host("db1-app").maintenance != nil)
   }
@@ -183,6 +183,20 @@ extension AddedHostTests {
       $0.retry = RetryPolicy(onLost: onLost)
     }
     end(try node.startPart(), .lost, reason: "INTERRUPTED", by: gate)
+    #expect(node.finished(id)?.reason == reason)
+  }
+
+  @Test(arguments: [(137, "NOT_TO_BE_RETRIED"), (143, nil)] as [(Int32, String?)])
+  mutating func finalExitCodeEndsAnInterruptedLaunch(code: Int32, reason: String?) throws {
+    let podman = server("box", features: Self.features + ["launcher:podman"])
+    let id = try run(on: "host = box") {
+      $0.launcher = "podman"
+      ($0.edition, $0.retry) = (2027, RetryPolicy(retries: 3, finalExitCodes: [137]))
+    }
+    let grant = try node.startPart()
+    var fail = Fail(execution: grant.execution.text, token: grant.token.rawValue, outcome: .lost)
+    (fail.reason, fail.exitCode) = ("INTERRUPTED", code)
+    node.send(.fail, FailExecutionRequest(session: podman.text, fail: fail))
     #expect(node.finished(id)?.reason == reason)
   }
 }

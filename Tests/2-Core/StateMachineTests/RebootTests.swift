@@ -62,7 +62,7 @@ import Units
       fleet.node.tick(after: step)
       try fleet.node.settleFlows()
       for grant in fleet.node.startAll() {
-        guard grant.handler == StateMachine.hostTestName else {
+        guard grant.handler == "host-tests" else {
           started.append(grant)
           continue
         }
@@ -99,6 +99,19 @@ import Units
     let (run, grant) = try begin(route) { $0.steps[0].timeout = timeout }
     end(grant, .lostContact)
     #expect(try pass((timeout ?? .minutes(30)) - .minutes(5), step: .minutes(5)).isEmpty)
+    #expect(fleet.shown(grant.execution).awaitingReboot)
+    #expect(try pass(.minutes(10), step: .minutes(5)).isEmpty)
+    #expect(fleet.shown(run).failedPart?.endReason == "NO_REBOOT")
+  }
+
+  /// The launcher reports no end while it cannot reach the host to stop the command.
+  @Test mutating func hostThatStaysUnreachableFailsTheStepWithoutARetry() throws {
+    let (run, grant) = try begin(.ssh) { $0.steps[0].retries = 2 }
+    let report = ProgressReport(
+      execution: grant.execution.text, token: grant.token.rawValue, stopError: "no route")
+    fleet.node.send(
+      .reportProgress, ReportProgressRequest(progress: report), session: grant.session)
+    #expect(try pass(.minutes(25), step: .minutes(5)).isEmpty)
     #expect(fleet.shown(grant.execution).awaitingReboot)
     #expect(try pass(.minutes(10), step: .minutes(5)).isEmpty)
     #expect(fleet.shown(run).failedPart?.endReason == "NO_REBOOT")

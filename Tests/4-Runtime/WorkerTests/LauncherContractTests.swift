@@ -24,15 +24,19 @@ import Units
 
   @Test func theLaunchersOutcomeReplacesTheExitCode() throws {
     let cases: [(String, Int32, Outcome)] = [
-      ("not_started", 69, .failed), ("not_started", 0, .failed), ("disconnected", 1, .lost),
+      ("not_started", 69, .failed), ("not_started", 0, .failed),
       ("disconnected", 0, .lost), ("unknown", 255, .lost), ("out_of_memory", 255, .memory),
-      ("interrupted", 0, .lost), ("interrupted", 255, .lost),
+      ("interrupted", 0, .lost),
     ]
     for (word, code, outcome) in cases {
       let found = try failure(word, code: code)
       #expect(found?.outcome == outcome && found?.exitCode == nil && found?.error == "why")
     }
-    #expect(try failure("disconnected", code: 255) == nil)
+    for word in ["disconnected", "interrupted"] {
+      #expect(try failure(word, code: 255) == nil)
+      let found = try failure(word, code: 52)
+      #expect(found?.outcome == .lost && found?.exitCode == 52)
+    }
     #expect(try failure("disconnected", code: 1, .timedOut)?.outcome == .timeout)
   }
 

@@ -57,6 +57,7 @@ import Units
     ("a:web; --prune", "a@i:left", "a: left"),
     // A skipped host has not left.
     ("a:web b:web; a:web b:web:{{x}} --prune", "a@i:web b@i:web", ""),
+    ("a:web b:web,db; a:web b:db:{{x}}", "a@i:web b@i:db", ""),
     // An inventory with --limit takes nothing away, unless the user says that it is complete.
     ("a:web b:db c:db; a:web", "a@i:web b@i:db c@i:db", "b, c: not in this inventory, and kept"),
     ("a:web b:db --secret=k; a:web --secret=other", "a@i:web b@i:db", "b: not in this inventory"),
@@ -65,6 +66,18 @@ import Units
     // Other inventories are other sources.
     ("a:web; b:db --prune; a:web --prune", "a@i:web b@i-2:db", ""),
     ("a:web; a:web --source=p", "a@p:web", ""),
+    (
+      "a:web; b:web --prune", "a@i:web b@i-2:web",
+      "a: not in this inventory, and kept in the source 'i'"
+    ),
+    (
+      "a:web b:web c:web; a:web b:web --source=p --prune", "a@p:web b@p:web c@i:web",
+      "c: not in this inventory, and kept in the source 'i'"
+    ),
+    (
+      "a:web b:web c:web; a:web b:web --source=p; a:web b:web --source=i",
+      "a@i:web b@i:web c@i:left", "c: left"
+    ),
     (
       "a:web --source=p; a:mon b:mon --source=q", "a@p:web b@q:mon",
       "a: skipped, because the host belongs"

@@ -64,6 +64,12 @@ extension Job {
   private func optionWarnings(_ options: [Label], of name: String) -> [Warning] {
     let launcher = name.isEmpty ? self.launcher : name
     guard let known = Self.shippedOptions[launcher]?.split(separator: " ") else { return [] }
+    if launcher == "podman", options.contains(Label("engine", "docker")) {
+      let text =
+        "engine=docker may reach a worker where only Podman works: use the launcher 'docker'"
+      return [Warning(.hostsDiffer, about: "launcher_options", message: text)]
+        + optionWarnings(options.filter { $0.key != "engine" }, of: name)
+    }
     let hint = "use one of " + known.joined(separator: ", ")
     return options.filter { !known.contains($0.key[...]) }.prefix(3).map {
       let text = "the launcher '\(launcher)' has no option '\($0.key)', so runs will fail: \(hint)"

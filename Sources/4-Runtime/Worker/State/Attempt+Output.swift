@@ -70,7 +70,7 @@ extension WorkerState.Attempt {
   }
 
   /// Returns the reason why the attempt failed, or nil if it completed.
-  func failure(_ ended: HandlerExit, clusterVersion: UInt32?) -> EndReport.Failure? {
+  func failure(_ ended: HandlerExit, clusterVersion: UInt32? = nil) -> EndReport.Failure? {
     var failure = EndReport.Failure(outcome: .failed, error: "")
     failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
     failure.signal = ended.signal
@@ -99,13 +99,18 @@ extension WorkerState.Attempt {
         }
         failure.retryRequest = nil
       }
-      // Jobs that predate `expectReboot` list the exit code of a lost connection as a success.
+      // Jobs that predate these outcomes list their exit codes as successes or as final.
+      let keepsCode = [.disconnected, .interrupted].contains(handlerReport.outcome)
       let isListed = ended.exitCode != 0 && grant.successExitCodes.contains(ended.exitCode)
-      if let own = handlerReport.outcome, own != .disconnected || !isListed {
+      if let own = handlerReport.outcome, !keepsCode || !isListed {
         var (outcome, reason, error) = own.supported(byVersion: clusterVersion).meaning
         let isUnreachable = own == .notStarted && ended.exitCode == LauncherName.unreachableStatus
         if outcome == .lost, grant.repeatsLostLaunch {
           outcome = .failed
+        } else if keepsCode {
+          if [0, LauncherName.unreachableStatus].contains(ended.exitCode) {
+            failure.exitCode = nil
+          }
         } else if !isUnreachable || grant.repeatsLostLaunch {
           failure.exitCode = nil
         }

@@ -69,7 +69,7 @@ extension Rendering {
   }
 
   static func warnings(
-    aboutAdding host: AddedHost, reserving key: String?, in machine: StateMachine
+    aboutAdding host: AddedHost, reserving key: String?, isNew: Bool, in machine: StateMachine
   ) -> [String] {
     var warnings: [String] = []
     if let key {
@@ -81,6 +81,9 @@ extension Rendering {
     }
     if !machine.sessions(onHost: host.name).isEmpty, !machine.hasOwnWorker(host: host.name) {
       warnings.append("host '\(host.name)' also has a worker, which counts as the same machine")
+    } else if isNew, machine.hasOwnWorker(host: host.name) {
+      warnings.append(
+        "host '\(host.name)' has a worker, which gets the labels; the connection is not used")
     }
     return warnings
   }

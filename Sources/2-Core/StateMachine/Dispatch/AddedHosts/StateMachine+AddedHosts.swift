@@ -59,7 +59,7 @@ extension StateMachine {
     return answer(output) {
       AddHostResponse(
         testExecution: request.validateOnly || hasWorker ? "" : host.status.test.text,
-        warnings: Rendering.warnings(aboutAdding: host, reserving: key, in: self)
+        warnings: Rendering.warnings(aboutAdding: host, reserving: key, isNew: old == nil, in: self)
       ).encoded()
     }
   }

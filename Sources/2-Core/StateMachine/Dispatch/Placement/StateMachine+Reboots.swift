@@ -63,17 +63,21 @@ extension StateMachine {
     var live = executions[slot]
     (live.reboot, live.session, live.isSuspect) = (reboot, .none, false)
     (live.launch, live.stopFailure, live.rejection) = (nil, nil, nil)
-    if rules(of: slot).timeout == JobDefinition.noTimeout {
-      live.deadline = min(live.deadline, time + Self.rebootLimit)
-    }
     executions[slot] = live
-    setEndTimer(slot)
+    limitRebootWait(slot)
     putLive(slot, &output)
     output.leaderEffects.append(.changed(execution: live.id))
     // The host may be back already, and it must not get new work while it goes down.
     noteBoots(onHost: reboot.host, &output)
     requireTest(ofHost: reboot.host, &output)
     return true
+  }
+
+  mutating func limitRebootWait(_ slot: Int32) {
+    if rules(of: slot).timeout == JobDefinition.noTimeout {
+      executions[slot].deadline = min(executions[slot].deadline, time + Self.rebootLimit)
+    }
+    setEndTimer(slot)
   }
 
   private func rebootingAttempts(onHost name: String) -> [Int32] {
@@ -115,7 +119,16 @@ extension StateMachine {
 
   /// Ends the wait when the attempt's timer fires.
   mutating func endRebootWait(_ slot: Int32, _ output: inout ApplyOutput) {
-    guard let reboot = executions[slot].reboot, var attempt = reboot.attempt else { return }
+    let live = executions[slot]
+    guard let reboot = live.reboot, var attempt = reboot.attempt else {
+      // The launcher has not confirmed the end of the command, so a retry could overlap it.
+      output.leaderEffects.append(
+        .leaseEnded(session: live.session, execution: live.id, token: live.token))
+      endAttempt(
+        slot, record(of: slot, .timeout, fault: .noReboot), retryAfter: nil, isFinal: true,
+        reason: "NO_REBOOT", &output)
+      return endIfSilentAndIdle(live.session, &output)
+    }
     attempt.ended = time
     if executions[slot].cancelling != nil { return endCancelled(slot, attempt, &output) }
     guard reboot.hasBooted else {

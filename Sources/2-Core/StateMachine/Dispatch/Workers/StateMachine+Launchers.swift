@@ -82,12 +82,20 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     if failIfNotRepeatable(slot, attempt, &output) { return }
-    // Release 0.4.0 reported this outcome of `ssh` as the exit code 255.
-    let isSSH = executions[slot].launch?.launcher == "ssh"
-    let isFinal = isFinal || isSSH && rules(of: slot).policy.finalExitCodes.contains(255)
+    let isFinal = isFinal || hasFinalExitCode(slot, attempt)
     endAttempt(
       slot, attempt, retryAfter: retryAfter, isFinal: isFinal,
       reason: isFinal ? "NOT_TO_BE_RETRIED" : "OUT_OF_RETRIES", &output)
+  }
+
+  /// Earlier releases reported some lost attempts as failures, so jobs list their exit codes as final.
+  private func hasFinalExitCode(_ slot: Int32, _ attempt: AttemptRecord) -> Bool {
+    let (launcher, codes) = (
+      executions[slot].launch?.launcher, rules(of: slot).policy.finalExitCodes
+    )
+    if launcher == "ssh" { return codes.contains(255) }
+    return version.follows(.outsideInterruptions) && codes.contains(attempt.exitCode)
+      && (launcher == "http" || attempt.details.reason == LauncherName.interrupted)
   }
 
   /// Handles a launcher that was interrupted from outside like a lost worker, if the job allows that.
@@ -98,7 +106,7 @@ extension StateMachine {
     if executions[slot].options.attempts?.retry?.onLost == .repeat {
       job.retry.orEmpty.onLost = .repeat
     }
-    if job.withEditionDefaults.interruptionUsesRetry == true {
+    if job.withEditionDefaults.interruptionUsesRetry == true || hasFinalExitCode(slot, attempt) {
       endWithUnknownOutcome(slot, attempt, &output)
     } else {
       endLost(slot, attempt, waits: true, &output)
@@ -134,6 +142,7 @@ extension StateMachine {
     let before = executions[slot].stopFailure
     if before?.error.utf8.elementsEqual(error.utf8) != true {
       executions[slot].stopFailure = StopFailure(since: before?.since ?? time, error: error)
+      if executions[slot].isCutOffByReboot { limitRebootWait(slot) }
       putLive(slot, &output)
       output.leaderEffects.append(.changed(execution: lease.execution))
       countFreedSlots(of: executions[slot].session)

@@ -143,7 +143,7 @@ extension StateMachine {
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
       } else if execution.phase == .waiting {
         finish(item.slot, .expired, &output)
-      } else if execution.awaitsReboot {
+      } else if execution.awaitsReboot || execution.isCutOffByReboot {
         endRebootWait(item.slot, &output)
       } else if execution.rejection != nil {
         takeBack(item.slot, &output)

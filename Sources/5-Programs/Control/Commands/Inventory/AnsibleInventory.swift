@@ -16,6 +16,8 @@ struct AnsibleInventory {
   private(set) var hosts: [Entry] = []
   /// The names of all hosts, including the skipped ones.
   private(set) var names: Set<String> = []
+  /// The labels of the groups of each skipped host.
+  private(set) var skipped: [(name: String, groups: [String])] = []
   private var notes = HostNotes()
 
   var warnings: [String] { notes.lines }
@@ -62,6 +64,7 @@ struct AnsibleInventory {
         hosts.append((name, keys.map { Label($0, "true") }, own))
       } catch {
         notes.add("skipped, because \(error.reason)", about: name)
+        skipped.append((name, keys))
       }
     }
   }
@@ -148,7 +151,8 @@ struct AnsibleInventory {
       become = try value("sudo_user", "become_user") ?? defaultBecome ?? "root"
     }
     let arguments = try [value("ssh_args"), value("ssh_common_args"), value("ssh_extra_args")]
-    let proxy = plugin == "ssh" ? nil : try value("\(plugin)_proxy_command")
+    let proxy =
+      plugin == "ssh" ? nil : try value("\(plugin)_proxy_command", "paramiko_proxy_command")
     guard
       let ssh = SSHArguments(
         arguments.compactMap(\.self).joined(separator: " "), proxyCommand: proxy)
@@ -178,7 +182,8 @@ struct AnsibleInventory {
     }
     for option in [Label("name", host)] + options {
       let marks = ["user": "@", "become": "@", "jump": "@:[]", "host": ":"][option.key] ?? ""
-      guard !option.value.hasPrefix("-"), option.key != "port" || UInt16(option.value) ?? 0 > 0,
+      guard !option.value.contains(/(^|[@\[])[-.]/),
+        option.key != "port" || UInt16(option.value) ?? 0 > 0,
         option.value.utf8.count <= 255,
         option.value.allSatisfy({
           $0.isASCII && ($0.isLetter || $0.isNumber || "_.-\(marks)".contains($0))

@@ -59,6 +59,8 @@ struct HostImport: ClusterCommand {
     if inventory.names.isEmpty, !removed.isEmpty, !applier.dryRun {
       try confirmation.ask(
         "remove every host of the source '\(plan.source)', because the inventory is empty")
+    } else if source == nil, plan.isPart, !removed.isEmpty, !applier.dryRun {
+      try confirmation.ask("remove most hosts of the source '\(plan.source)'")
     }
     let away = Set(listed.filter { $0.connection != nil && $0.state == .away }.map(\.name))
     var done = try await applier.store(
@@ -92,8 +94,8 @@ struct HostImport: ClusterCommand {
     }
     if !kept.isEmpty {
       Terminal.printError(
-        "note: hosts that have left lose their groups, but still match a selector that only excludes; "
-          + "--prune removes them")
+        "note: hosts that have left lose their groups, but --target all and exclusions still "
+          + "select them; --prune removes them")
     }
     // The machines are probably gone, so the import does not wait for their connection tests.
     return try await refusals

@@ -12,6 +12,8 @@ struct ImportPlan {
   private(set) var hosts: [AddHostRequest] = []
   /// The hosts that have left the source, marked as such and without their groups.
   private(set) var left: [AddHostRequest] = []
+  /// Whether the inventory lacks most hosts of its source.
+  private(set) var isPart = false
   private var notes = HostNotes()
 
   var warnings: [String] { notes.lines }
@@ -53,6 +55,12 @@ struct ImportPlan {
       }
       hosts.append(host)
     }
+    for (name, groups) in inventory.skipped {
+      guard var host = stored[name], host.source == source, !host.groups.isSubset(of: groups)
+      else { continue }
+      host.labels = host.labels.setting(host.groups.subtracting(groups).map { Label($0, "") })
+      hosts.append(host)
+    }
     let missing = members.mapValues { $0.filter { !inventory.names.contains($0.host) } }
     for host in missing[""] ?? [] where !host.groups.isEmpty {
       notes.add(
@@ -61,11 +69,26 @@ struct ImportPlan {
         inventory, or use 'clusterctl host remove'
         """, about: host.host)
     }
+    // The inventory may be an earlier source under a new name, or with new machines.
+    let moved = Set(hosts.compactMap { stored[$0.host]?.source })
+    let groups = Set(hosts.flatMap(\.groups)).subtracting([AnsibleInventory.groupPrefix + "all"])
+    let isGuess = named == nil && members[source] == nil
+    for (other, absent) in missing.sorted(by: { $0.key < $1.key })
+    where !["", source].contains(other) {
+      for host in absent
+      where moved.contains(other) || isGuess && !host.groups.isDisjoint(with: groups) {
+        notes.add(
+          """
+          not in this inventory, and kept in the source '\(other)': if the inventory replaces that \
+          source, import it with --source \(other)
+          """, about: host.host)
+      }
+    }
     var added: [[String]: String] = [:]
     for host in hosts where stored[host.host] == nil { added[host.address] = host.host }
     let gone = missing[source] ?? []
     let newlyGone = gone.count { !$0.hasLeft && added[$0.address] == nil }
-    let isPart = newlyGone * 2 > members[source]?.count { !$0.hasLeft } ?? 0
+    isPart = newlyGone * 2 > members[source]?.count { !$0.hasLeft } ?? 0
     for var host in gone {
       // `ansible-inventory --limit` leaves no trace in its output. It is used to import a few hosts, or
       // to give one group another key.
