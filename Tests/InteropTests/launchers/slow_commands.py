@@ -63,10 +63,11 @@ class Podman(Commands, unittest.TestCase):
             mounts = f"/bin/{shell}:/bin/busybox", "/usr:/usr", "/lib:/lib", "/lib64:/lib64"
             volumes = ",".join(f"{one}:ro" for one in mounts if Path(one.split(":")[0]).exists())
             self.attempt("kill -INT $$; true", volumes=volumes).run().expect(130)
+            self.attempt("kill 0", volumes=volumes).run().expect(143)
+            # An engine stops a container with this signal to its first process.
             command = "trap 'echo tidied; exit' TERM; kill 1; while :; do sleep 1; done"
-            self.assertEqual(
-                self.attempt(command, volumes=volumes).run().expect(143).log, "tidied\n"
-            )
+            call = self.attempt(command, volumes=volumes).run()
+            self.assertEqual(call.expect(143, "interrupted").log, "tidied\n")
 
     def test_error_of_the_engine_is_not_an_exit_code(self):
         self.attempt("true", network="container:absent").run().expect(125, "not_started", "absent")
