@@ -62,9 +62,8 @@ enum HostForm {
       form.about = "The host has a worker, which gets these labels. The connection is not used."
     }
     return form.submits(hasWorker ? "Save" : "Save and test") { values in
-      let answer: AddHostResponse = try await context.perform(
-        Methods.HostService.addHost, request(values))
-      let test = answer.testExecution.isEmpty ? "" : ", and started its connection test"
+      try await context.perform(Methods.HostService.addHost, request(values))
+      let test = hasWorker ? "" : ", and started its connection test"
       return .done("Saved the host\(test).", at: .host(values.text("host")))
     }
   }

@@ -26,7 +26,8 @@ struct ImportPlan {
     flags: HostFlags, stored: [String: AddHostRequest]
   ) throws(Problem) {
     let members = Dictionary(grouping: stored.values.sorted { $0.host < $1.host }, by: \.source)
-    let source = try named ?? Self.source(of: inventory, file: file, among: members)
+    let source =
+      if let named { named } else { try Self.source(of: inventory, file: file, among: members) }
     self.source = source
     for entry in inventory.hosts {
       let old = stored[entry.name]
