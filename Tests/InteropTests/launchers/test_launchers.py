@@ -307,12 +307,32 @@ class Requests(Case):
             self.assertRegex(sent[0][0], rf"^{run.id}-\d{{16}}$")
             self.assertEqual(sent, [(sent[0][0], b"[1]")] * 2)
 
-    def test_request_is_not_repeated_after_a_dropped_connection_if_the_job_forbids_it(self):
-        web.requests.clear()
-        flags = "--retries", "2", "--on-lost", "fail", "--success-exit-code", "52"
-        (attempt,) = Run(f"POST {web.url}/drop", *HTTP, *flags).end("FAILED")["attempts"]
-        found = attempt["outcome"], attempt["reason"], len(web.requests)
-        self.assertEqual(found, ("LOST", "INTERRUPTED", 1))
+    def test_dropped_connection_is_repeated_as_often_as_the_job_allows(self):
+        retry, lost = ("--retries=1", "--retry-delay=10ms"), ("LOST", "INTERRUPTED")
+        cases = [
+            ((), "FAILED", [lost]),
+            (retry, "FAILED", [lost] * 2),
+            ((*retry, "--on-lost=fail"), "FAILED", [lost]),
+            # Jobs of release 0.5.0 list the exit code of curl.
+            ((*retry, "--final-exit-code=52"), "FAILED", [lost]),
+            ((*retry, "--success-exit-code=52"), "COMPLETED", [("COMPLETED", None)]),
+        ]
+        for flags, state, expected in cases:
+            with self.subTest(flags):
+                web.requests.clear()
+                attempts = Run(f"POST {web.url}/drop", *HTTP, *flags).end(state)["attempts"]
+                found = [(one["outcome"], one.get("reason")) for one in attempts]
+                self.assertEqual((found, len(web.requests)), (expected, len(expected)))
+
+    def test_final_exit_code_keeps_a_request_that_timed_out_from_being_repeated(self):
+        flags = "--with=timeout=1s", "--retries=1", "--final-exit-code=28"
+        self.assertEqual(Run(f"POST {web.url}/hang", *HTTP, *flags).end("FAILED")["attempt"], 1)
+
+    def test_edition_repeats_a_dropped_request_without_a_retry(self):
+        run = Run(f"POST {web.url}/drop", *HTTP, "--edition=2027")
+        run.until("the second attempt", lambda found: found.get("attempt", 0) > 1)
+        cluster.ctl("execution", "cancel", run.id, statuses=None)
+        run.until("the end", lambda found: "endTime" in found)
 
     def test_cancellation_ends_the_request(self):
         web.requests.clear()
