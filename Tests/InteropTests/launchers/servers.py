@@ -160,20 +160,22 @@ def new_key(name):
     return (TOP / f"{name}.pub").read_text().strip()
 
 
-class SSHServer:
-    """A server with Debian's stock configuration, which `settings` override.
+def sshd_command(port, *settings):
+    """Returns the command of a server with Debian's stock configuration, which `settings` override."""
+    settings += f"ListenAddress=127.0.0.1:{port}", f"AuthorizedKeysFile={TOP}/admitted"
+    # The default key exchange takes ten times as long.
+    flags = [f"-o{one}" for one in (*settings, "KexAlgorithms=curve25519-sha256")]
+    return "/usr/sbin/sshd", "-f", SSHD_CONFIG, "-h", TOP / "host-key", *flags
 
-    All servers have the same keys. `wrap` is the prefix of the command that starts sshd.
-    """
+
+class SSHServer:
+    """All servers have the same keys. `wrap` is the prefix of the command that starts sshd."""
 
     def __init__(self, *settings, wrap=()):
         self.port, self.host_key = free_port(), new_key("host-key")
         self.client_key = new_key("client-key")
         self.admit(True)
-        settings += f"ListenAddress=127.0.0.1:{self.port}", f"AuthorizedKeysFile={TOP}/admitted"
-        # The default key exchange takes ten times as long.
-        flags = [f"-o{one}" for one in (*settings, "KexAlgorithms=curve25519-sha256")]
-        call(*wrap, "/usr/sbin/sshd", "-f", SSHD_CONFIG, "-h", TOP / "host-key", *flags)
+        call(*wrap, *sshd_command(self.port, *settings))
         wait_for_port(self.port)
 
     def admit(self, is_open):

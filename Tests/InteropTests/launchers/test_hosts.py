@@ -29,7 +29,7 @@ def start_sshd(name, address):
     boot.write_text("first\n")
     script = f'mount --bind {boot} /proc/sys/kernel/random/boot_id && exec /usr/sbin/sshd "$@"'
     sshd = "unshare", "--mount", "sh", "-c", script, "sh"
-    call(*inside, *sshd, "-f", "/dev/null", "-h", TOP / "fleet-host", *flags)
+    call(*inside, *sshd, "-f", servers.SSHD_CONFIG, "-h", TOP / "fleet-host", *flags)
     eventually("sshd listens", lambda: ":22 " in call(*inside, "ss", "-4ltn"))
 
 
