@@ -17,6 +17,7 @@ EDITION = Tested(
 )
 VALUES = "StateMachineTests/StepValueTests.swift:"
 OWN_SETTINGS = PARTS + "a_step_has_its_own_process_settings"
+REBOOT = PARTS + "a_job_a_step_and_a_one_off_command_wait_for_a_new_boot"
 ONE = {"mode": "ONE"}
 TARGET = {
     "mode=ONE": Tested(TARGETS + "requestChangesTheTargetOfItsJob"),
@@ -62,6 +63,8 @@ STEP_TESTS = {
     "for_each parallel": PARTS + "a_step_fans_out_over_a_list",
     "condition": ETL,
     "user environment launcher launcher_options": OWN_SETTINGS,
+    "keep_background": PARTS + "only_the_step_that_asks_keeps_its_background_processes",
+    "expect_reboot": REBOOT,
     "secrets.name secrets.environment secrets.file secrets.descriptor": OWN_SETTINGS,
     "retry_delay": VALUES + "aRetryHasTheStepsDelayAndReplacesItsOutputs",
     "undoes undoes_nothing": "StateMachineTests/RequeuePlanTests.swift:"

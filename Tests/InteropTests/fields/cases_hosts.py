@@ -64,6 +64,14 @@ method(
     then=lambda w, _: w.execution(),
 )
 
+
+def allows_app(w, _):
+    """Whether a one-off command may run on the host as the user `app`."""
+    request = {"command": "true", "user": "app", "placement": {"required": f"host = {w.name}"}}
+    return isinstance(w.attempt("RunCommand", **request, validate_only=True), dict)
+
+
+SSH = {"connection.launcher": "ssh", "connection.worker_selector": "host = nowhere"}
 ADDED = "StateMachineTests/AddedHostTests.swift:"
 method(
     "AddHost",
@@ -74,6 +82,7 @@ method(
         "connection.launcher": Acts(),
         "connection.options": Acts({"user": "deploy"}),
         "connection.secret": Tested(ADDED + "leaseCarriesTheConnectionAndSurvivesARestart"),
+        "connection.users": Acts(["app"], SSH, allows_app),
         "connection.worker_selector": Acts("zone = inner"),
         "replace": Tested(ADDED + "resultOfAReplacedTestIsIgnored"),
         "validate_only": Acts(True),

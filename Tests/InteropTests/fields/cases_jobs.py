@@ -21,12 +21,13 @@ from .cases import (
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, EDITION, ETL, FLOW_KEYS, STEPS, TARGET
+from .cases_flows import CHILD_POLICY, EDITION, ETL, FLOW_KEYS, REBOOT, STEPS, TARGET
 from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
 from .world import YEARLY, in_days
 
+ADDED = "StateMachineTests/AddedHostTests+"
 LISTENS = "StateMachineTests/JobListenerTests.swift:"
 
 
@@ -179,6 +180,11 @@ JOB = {
     "workspace": Tested(ETL),
     "edition": EDITION,
     "stop_on_error": EDITION,
+    "expect_reboot": Tested(REBOOT),
+    "ssh_hosts": Tested(ADDED + "Omissions.swift:exclusionOfAJobOnOneHostFollowsTheKey"),
+    "interruption_uses_retry": Tested(
+        ADDED + "Machines.swift:onLostDecidesAboutAnInterruptedLauncher"
+    ),
     **dict.fromkeys(
         ["event", "filter", "coalesce", "reenter"],
         Tested(LISTENS + "listenerFollowsEveryChangeOfItsJob"),

@@ -2,7 +2,7 @@
 
 from .api import METHODS, leaves
 from .cases import Acts, Tested, method, under
-from .cases_flows import EDITION, TARGET
+from .cases_flows import EDITION, REBOOT, TARGET
 
 PLANS = "StateMachineTests/RunPlanTests.swift:"
 PREVIEWS = {
@@ -35,5 +35,6 @@ method(
         **dict.fromkeys(["timeout", "labels", "validate_only", "placement.preferred"], FLEET),
         **dict.fromkeys(under("target", TARGET), FLEET),
         "edition": EDITION,
+        "expect_reboot": Tested(REBOOT),
     },
 )

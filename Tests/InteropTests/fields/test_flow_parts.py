@@ -154,6 +154,47 @@ class FlowParts(unittest.TestCase):
         self.assertEqual([variables(one)["MODE"] for one in (first, second)], ["fast", "safe"])
         self.assertEqual([one.get("secrets") for one in (first, second)], [None, secrets])
 
+    def test_only_the_step_that_asks_keeps_its_background_processes(self):
+        hello = self.world.hello() | {"capabilities": {"features": ["commands", "keep-background"]}}
+        self.sessions["any"] = self.api("OpenSession", hello=hello)["welcome"]["session"]
+        steps = [
+            {"name": "a", "command": "a", "keep_background": True},
+            {"name": "b", "command": "b", "needs": ["a"]},
+        ]
+        leases = self.finish(self.begin(steps))
+        self.assertEqual([one["launch"].get("keep_background") for one in leases], [True, None])
+
+    def test_a_job_a_step_and_a_one_off_command_wait_for_a_new_boot(self):
+        name, reboot = self.world.name, {"command": "reboot", "expect_reboot": True}
+
+        def boot(boot_id):
+            for session in self.sessions.values():
+                self.api("CloseSession", session=session)
+            capabilities = {"features": ["commands"], "boot_id": boot_id}
+            hello = self.world.hello() | {"labels": {"host": name}, "capabilities": capabilities}
+            self.sessions[name] = self.api("OpenSession", hello=hello)["welcome"]["session"]
+
+        starts = {
+            "job": lambda: self.begin([], **reboot),
+            "step": lambda: self.api("Enqueue", job=self.create("s", [{"name": "a"} | reboot]))[
+                "execution"
+            ],
+            "one-off": lambda: self.api("RunCommand", queue=name, **reboot)["id"],
+        }
+        boot("first")
+        for kind, start in starts.items():
+            with self.subTest(kind):
+                run = start()
+                (lease,) = eventually("a lease", self.held)
+                report = {key: lease[key] for key in ("execution", "token")}
+                self.api("CompleteExecution", session=self.sessions[name], complete=report)
+                waiting = self.execution(lease["execution"])
+                self.assertEqual(waiting["state"], "RUNNING")
+                self.assertTrue(waiting["awaiting_reboot"])
+                boot(f"after the {kind}")
+                self.assertEqual(self.finish(run), [])
+                self.assertEqual(self.execution(run)["state"], "COMPLETED")
+
     def test_a_requeue_runs_the_plan_that_it_listed(self):
         self.add_hosts("web", "web1")
         undo = {"name": "c", "command": "c", "when": "ALWAYS", "undoes": ["a"]}
