@@ -43,8 +43,10 @@ class Flows(ConsoleTest):
                 control.locator("xpath=ancestor::details[1]/summary").click()
             if part in ("runs", "when"):
                 control.select_option(label=value)
+            elif isinstance(value, bool):
+                control.set_checked(value)
             else:
-                control.check() if value is True else control.fill(value)
+                control.fill(value)
 
     def add_step(self, **values):
         count = self.main.locator(".step-card").count()
@@ -67,6 +69,8 @@ class Flows(ConsoleTest):
         self.add_step(name="undo", runs="Another job", job="rotate-keys", timeout="soon")
         self.fill_step(3, when="Only after a failure", payload='{"why": "<b>"}')
         self.fill_step(1, environment="DB_PASSWORD=s3cr3t8", retry_delay="5s")
+        self.fill_step(1, expect_reboot=True)
+        self.fill_step(2, keep_background=True)
         self.fill_step(3, undoes="list")
         graph = self.main.locator("#step-graph")
         expect(graph.locator(".step.failed")).to_contain_text("undo")
@@ -86,9 +90,14 @@ class Flows(ConsoleTest):
         stored = self.site.get("/jobs/thumbnails")["steps"]
         resize = {"forEach": "/results/list", "parallel": 1, "on": "rack = a1", "retries": 0}
         self.assertEqual(stored[1], stored[1] | resize | {"allowFailure": True})
+        self.assertEqual([step.get("keepBackground") for step in stored], [None, True, None])
         undo = {"job": "rotate-keys", "when": "FAILURE", "payload": {"why": "<b>"}}
         self.assertEqual(stored[2], undo | {"name": "undo", "timeout": "90s", "undoes": ["list"]})
-        own = {"environment": {"DB_PASSWORD": "s3cr3t8"}, "retryDelay": "5s"}
+        own = {
+            "environment": {"DB_PASSWORD": "s3cr3t8"},
+            "retryDelay": "5s",
+            "expectReboot": True,
+        }
         self.assertEqual(stored[0], stored[0] | own)
 
         self.press("Edit…")
@@ -96,7 +105,8 @@ class Flows(ConsoleTest):
         self.fill({"Description": "Makes thumbnails"})
         self.press("Save", "Edit…")
         self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], stored)
-        self.fill_step(1, name="find")
+        self.fill_step(1, name="find", expect_reboot=False)
+        del stored[0]["expectReboot"]
         self.control("Move down", self.card(1)).click()
         expect(self.card(2).get_by_label("Step name")).to_have_value("find")
         self.press("Save")
