@@ -29,6 +29,7 @@ import Units
     }
     let id = try fleet.run {
       ($0.command, $0.steps, $0.edition) = ("", steps, 2027)
+      $0.retry = RetryPolicy(retries: 0)
       change(&$0)
     }
     return (id, try fleet.node.startPart())
@@ -88,7 +89,7 @@ import Units
     #expect(next.map(fleet.place) == ["web1"])
     let ended = try #require(fleet.node.finished(grant.execution))
     #expect(ended.last.outcome == .completed && ended.last.number == 1)
-    #expect(ended.result == (how == .exit ? Bytes("7".utf8) : []))
+    #expect(ended.result == (how == .exit ? Bytes("7".utf8) : nil))
     for grant in next { fleet.node.complete(grant) }
     try fleet.node.settleFlows()
     #expect(fleet.shown(run).state == .completed && fleet.node.machine.counts.running == 0)

@@ -36,10 +36,13 @@ extension ProcessTests {
       let leader = try await cluster.leader()
       async let command = cluster.ctl(
         "execution", "requeue", "--job", job, "--state", "cancelled", "--yes", "--timeout", "150s")
-      let wasInterrupted = try await kill(leader, during: "REQUEUE", of: job, cluster)
+      async let killing = kill(leader, during: "REQUEUE", of: job, cluster)
+      // A command that has failed explains more than the wait for its operation does.
       let (status, text) = try await command
+      try #require(status == 0, "\(text)")
+      let wasInterrupted = try await killing
       let all = "\(count / 1_000),000"
-      #expect(status == 0 && text.contains("\(all) of \(all) executions requeued"), "\(text)")
+      #expect(text.contains("\(all) of \(all) executions requeued"), "\(text)")
 
       let executions = try await list(job, cluster)
       let old = executions.filter { $0.state == .cancelled }.map(\.id)

@@ -38,7 +38,7 @@ extension LaunchRule {
     case .rebootWithoutCommand:
       "only a command can expect a reboot: in a flow, set expectReboot on the step that reboots"
     case .rebootWithLauncher:
-      "the cluster cannot see a reboot through the launcher '\(text)': add the machine with "
+      "the cluster cannot see a reboot through the launcher \(text): add the machine with "
         + "'clusterctl host add', and select it with --on instead"
     case .parameterIsVariable:
       "parameter \(text) is also set by the job's environment or by a secret: rename one of the two"

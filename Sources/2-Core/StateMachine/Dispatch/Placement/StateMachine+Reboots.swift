@@ -36,12 +36,12 @@ extension StateMachine {
   /// - Returns: whether the execution has to wait.
   @inline(never)
   mutating func postponeReboot(_ slot: Int32, at index: Int, _ output: inout ApplyOutput) -> Bool {
-    guard let run = executions[slot].options.flow?.run, expectsReboot(slot),
+    guard expectsReboot(slot), case let run = top(of: executions[slot].id),
       addedHost(for: slot, at: index) == nil
     else { return false }
     let leases = sessions(onHost: sessions[index].hostLabel).flatMap { sessions[$0].leases }
     let isRelaying = leases.compactMap(executions.slot(of:)).contains {
-      !executions[$0].addedHost.isEmpty && executions[$0].options.flow?.run == run
+      !executions[$0].addedHost.isEmpty && top(of: executions[$0].id) == run
     }
     if isRelaying { changeWaiting(slot, &output) { [time] in $0.notBefore = time + .seconds(2) } }
     return isRelaying

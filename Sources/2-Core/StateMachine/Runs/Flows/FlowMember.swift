@@ -59,6 +59,8 @@ struct FlowMember: Sendable, Hashable {
   var isKept = false
   /// The time since which the member's host is known to be away, or the epoch if it is not away.
   var awaySince = Instant.epoch
+  /// The `awaySince` of a host for which the run does not wait.
+  static let longAgo = Instant.epoch + TimeSpan.seconds(1)
   /// The number of the member's result in the flow's `ResultStores`, or 0 if it has none.
   var result: UInt64 = 0
   var resultBytes = 0

@@ -134,7 +134,7 @@ extension StateMachine {
     let isAway = member.kind == .hosts && isHostAway(of: child)
     flows.update(member: index, of: id, &output) { [time] in
       ($0.status, $0.execution, $0.job, $0.inner) = (isHeld ? .held : .open, child, job, [])
-      $0.awaySince = isAway ? time : .epoch
+      if !isAway || $0.awaySince != FlowMember.longAgo { $0.awaySince = isAway ? time : .epoch }
     }
     return bytes
   }

@@ -89,7 +89,7 @@ extension StateMachine {
     let job = jobs[job: jobs[version: search.version].job].name
     return kept
       + hosts.enumerated().map { index, host in
-        let awaySince = host.isAbsent ? time - target.hostWait : host.isAway ? time : .epoch
+        let awaySince = host.isAbsent ? FlowMember.longAgo : host.isAway ? time : .epoch
         return FlowMember(
           kind: .hosts, name: String(decoding: host.name, as: UTF8.self), job: job,
           wave: target.wave(ofHost: index, among: kept.count + hosts.count),

@@ -122,7 +122,7 @@ enum HostPages {
     let stays = host.definition != nil && host.connection == nil
     form.about =
       stays
-      ? "The host loses its added labels and its connection. It stays in the list, because it has a worker."
+      ? "The host loses its added labels and its connection, but stays, because it has a worker."
       : """
       The host is removed from the list, and future fleet runs do not wait for it. Its \
       executions are kept, and it reappears if one of its workers reconnects.

@@ -53,14 +53,7 @@ struct HostApplier: ParsableArguments {
             if hosts.count > 1 { problem.message = "host '\(name)': \(problem.message)" }
             guard skipsRefused, problem.status == .data else { throw problem }
             skipped.insert(name)
-            // Release 0.5.0 accepts no host that has a worker, and has no error code for that.
-            if problem.message.contains("has its own worker") {
-              Terminal.warn([
-                "\(name): skipped until the cluster is upgraded, because the host has a worker"
-              ])
-            } else {
-              refusals.append(problem)
-            }
+            refusals.append(problem)
             continue
           }
         }
