@@ -31,9 +31,11 @@ while_waiting() { send_live_reports; }
 interrupt() {
   trap : TERM
   true >"$folder/interrupted"
-  kill -KILL "$sentinel"
-  wait "$sentinel"
-  [ $? != 137 ] || is_stopped_from_outside=1
+  # If the signal arrives just as bash reaps the sentinel, bash loses its status and would wait for ever.
+  if kill -KILL "$sentinel"; then
+    wait "$sentinel"
+    [ $? != 137 ] || is_stopped_from_outside=1
+  fi
   # -1 includes other sessions, but is safe only if the container has its own process IDs.
   if [ $$ = 1 ]; then kill -TERM -1; else kill -TERM 0; fi
 }
