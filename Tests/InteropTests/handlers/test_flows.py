@@ -203,7 +203,7 @@ class Steps(FlowCase):
 
     def test_a_step_that_would_be_skipped_unexpectedly_causes_a_warning(self):
         cases = [
-            ("a allow-failure", "c:a,b", True),
+            ("a allow-failure", "c:a,b", False),
             ("a allow-failure", "c:b", False),
             ("a", "c:b", True),
             ("a", "c:b when=failure", False),
@@ -211,7 +211,7 @@ class Steps(FlowCase):
         for index, (first, last, warns) in enumerate(cases):
             steps = [f"--step={step} -- true" for step in (first, "b:a when=failure", last)]
             said = self.ctl("job", "create", f"f{index}", *steps).stderr
-            self.assertEqual("step 'c' is skipped" in said, warns, (first, last))
+            self.assertEqual("the step never runs" in said, warns, (first, last))
 
     def test_every_kind_of_handler_gets_its_host_its_item_and_nested_results(self):
         kinds = {"py": ".py#run", "ts": ".ts", "sh": ".sh"}
@@ -286,7 +286,7 @@ class Steps(FlowCase):
         for payload, state, lines in [
             ("pass", "COMPLETED", ["work", "next"]),
             ("fail", "FAILED", ["work", "disk full"]),
-            ("hang", "CANCELLED", ["work", "hanging", "stopped"]),
+            ("hang", "CANCELLED", ["work", "hanging", "stopped", "cancelled"]),
         ]:
             with self.subTest(payload):
                 trace.write_text("")

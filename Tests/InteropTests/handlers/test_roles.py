@@ -77,14 +77,14 @@ class Roles(unittest.TestCase):
         self.assertNotIn("hidden", self.ctl("execution", "logs", "outer"))
         self.assertIn("are hidden", self.ctl("execution", "logs", "outer", token=token))
 
-    def test_an_approver_sees_no_value_that_an_item_replaces(self):
+    def test_an_approver_sees_the_values_of_the_run_that_an_item_gets(self):
         flags = "--param", "amount=1", "--param", "unit=EUR", "--approval", "admin"
         self.ctl("job", "create", "pay", "--command", "true", *flags)
         self.ctl("job", "create", "pay-all", "--step", "pay for-each=/payload/list")
         self.ctl("run", "pay-all", "--payload", '{"unit":"USD","list":[{"amount":"2"}]}')
         eventually("the request", lambda: "unit=EUR" in self.ctl("execution", "approvals"))
         shown = self.ctl("execution", "approvals")
-        self.assertRegex(shown, r'values +unit=EUR\n +payload +{"list":\[{"amount":"2"}]}\n')
+        self.assertRegex(shown, r'items: {"amount":"2"}\n +values +unit=USD\n')
 
     def test_an_approver_sees_whole_items_and_the_outputs_that_they_get(self):
         flags = "--param", "db=staging", "--param", "table=", "--approval", "admin"
