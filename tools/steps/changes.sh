@@ -23,6 +23,7 @@ watched_paths=(
   'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/3-IO/{Functions,Sandbox},Sources/4-Runtime/Worker,Sources/0-System/CLinux}
   'handlers: '{Tests/InteropTests/handlers,cluster/examples/{nightly-etl,rolling-restart}}
+  'handlers: 'Sources/5-Programs/Control/Commands/Inventory
   'launchers: '{cluster/launchers,Sources/4-Runtime/Worker/Launchers,Tests/InteropTests/launchers}
   'bucket: '{Sources/3-IO/Curl,Sources/{2-Core/StateMachine/Runs,4-Runtime/Services}/LogArchive,Tests/InteropTests/bucket}
   'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker}}

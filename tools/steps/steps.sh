@@ -227,13 +227,13 @@ step_rest() { python_tests_in_turns 3 rest; }
 
 describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes" \
   "every mistake in a function, instead of a third"
-step_handlers() { python_tests_in_turns 3 handlers; }
+step_handlers() { python_tests_in_turns 4 handlers; }
 
 describe launchers slow clients "as root: jobs in podman, over OpenSSH and as HTTP calls, and what they leave running" \
   "more shells, large results, memory limits and hidden processes"
 step_launchers() {
   is_root || { skip "the launcher tests need root"; return; }
-  python_tests_in_turns 3 launchers
+  python_tests_in_turns 4 launchers
   [ "$full" = no ] || python_tests launchers slow_commands
 }
 

@@ -45,6 +45,47 @@ extension AddedHostTests {
     #expect(host("web1").labels == [Label("role", "web")] && host("web1").definition != nil)
   }
 
+  @Test(arguments: [("web1", "", "deploy"), ("web1", "app", "app"), ("gate", "", "")])
+  mutating func hostKeepsItsAccountWhenItGetsAWorker(host: String, user: String, expected: String)
+    throws
+  {
+    node.worker(on: "web1") {
+      $0.capabilities = Capabilities(features: Self.features, users: ["root", "deploy", "app"])
+      $0.capabilities?.bootId = "1"
+    }
+    // This entry is newer than the worker, whose jobs must not change their account.
+    node.tick(after: .seconds(1))
+    node.disconnect(gate)
+    install(on: "gate", ["host": "gate"])
+    node.tick(after: .seconds(1))
+    add("gate") { $0.connection?.options = [Label("user", "carillon")] }
+    try run(on: "host = \(host)") { $0.user = user }
+    #expect(try node.flowLease(try node.startPart()).launch?.user == expected)
+    #expect(warnings(.hostsDiffer).isEmpty)
+  }
+
+  @Test(arguments: ["", "named", "alone"])
+  mutating func workerOfAnAddedHostServesOthersOnlyIfItHasTo(reason: String) throws {
+    if reason == "named" {
+      try addAndTest("web2") { $0.connection?.workerSelector = "host = web1" }
+    }
+    let own = install(on: "web1")
+    try run(on: "host = web2")
+    if reason == "alone" {
+      #expect(node.dispatch([own]).isEmpty)
+      node.disconnect(gate)
+    }
+    #expect(node.dispatch([own]).isEmpty == reason.isEmpty)
+  }
+
+  @Test(arguments: [("", "gate web2 www1"), ("host != www1", "gate web2"), ("host = web1", "web1")])
+  mutating func renamedHostIsOneHostUntilItIsPruned(selector: String, reached: String) throws {
+    try addAndTest("www1") { $0.connection?.options = [Label("host", "web1")] }
+    try addAndTest("web1") { $0.labels = [Label("import.left", "true")] }
+    try run(on: selector) { ($0.edition, $0.target) = (2027, Target(mode: .all)) }
+    #expect(try places().joined(separator: " ") == reached)
+  }
+
   @Test(arguments: [false, true])
   mutating func changedLabelsReachThePresentAndTheDepartedWorker(isAway: Bool) throws {
     let own = install(on: "web1", ["rack": "own"])

@@ -88,6 +88,8 @@ extension AddedHostTests {
     try run(on: "group.web = true AND NOT group.db = true")
     #expect(
       warnings(.hostsDiffer).contains("'group.db'") && !warnings(.hostsDiffer).contains(".web"))
+    let oneOff = runCommand { $0.placement = Placement(required: "NOT group.db = true") }
+    #expect(oneOff.message(Execution.self)?.warnings.contains { $0.contains("'group.db'") } == true)
   }
 
   private mutating func runCommand(_ change: (inout RunCommandRequest) -> Void) -> CommandOutcome {

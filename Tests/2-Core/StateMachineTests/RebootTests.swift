@@ -121,6 +121,7 @@ import Units
   @Test(arguments: Route.allCases)
   mutating func failedCommandFailsAtOnce(route: Route) throws {
     let (_, grant) = try begin(route)
+    #expect(try fleet.node.flowLease(grant).launch?.waitForBackground == true)
     fleet.node.fail(grant)
     #expect(fleet.shown(grant.execution).state == .failed)
   }

@@ -49,6 +49,7 @@ import Testing
     (
       "run 'clusterctl host add db1', or run: clusterctl host list -o name", "use LINK, or use LINK"
     ),
+    ("run 'clusterctl worker join-command' or 'clusterctl host add'", "use LINK"),
     ("run: clusterctl release", "run: clusterctl release"),
   ])
   func aCommandBecomesALinkIfTheConsoleHasItsPage(_ message: String, _ expected: String) {

@@ -94,6 +94,18 @@ import Units
     #expect(hosts.warnings.allSatisfy { $0.hasPrefix(warning) }, "\(hosts.warnings)")
   }
 
+  @Test func newHostGetsWhatTheHostsOfItsSourceShare() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web --with=become=pg --workers=gate --allow-user=root --secret=k")
+    hosts.stored["a"]?.connection?.users.append("own")
+    hosts.stored["a"]?.connection?.options.append(Label("host_key", "own"))
+    try hosts.load("a:web b:web c:web")
+    #expect(hosts.stored["c"]?.connection == hosts.stored["b"]?.connection)
+    #expect(hosts.stored["c"]?.labels == hosts.stored["b"]?.labels)
+    try hosts.load("d:db --source=other")
+    #expect(hosts.stored["d"]?.connection == HostConnection(launcher: "ssh"))
+  }
+
   @Test func hostWithoutASourceIsNamedButNeverLeaves() throws {
     var hosts = Hosts()
     hosts.stored["old"] = AddHostRequest(host: "old", labels: [Label("group.web", "true")])

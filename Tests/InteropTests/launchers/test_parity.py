@@ -231,7 +231,6 @@ def steps(*all_steps, **settings):
 WHERE, WHO = f"echo $CARILLON_HOST; cat {BOOT_ID}", "echo $(id -un) $USER $HOME $PWD"
 HERE, REMOTE, APP = "@HOST\n@BOOT\n", *(f"{n} {n} {TOP / n} {TOP / n}\n" for n in ("remote", "app"))
 LETTERS = "printf émile | wc -m; echo ${LC_ALL-unset}"
-ACCOUNTS = "host 'near' has a worker, so commands run there as 'root' and not as 'remote'"
 EXCLUSION = "rack != @OTHER AND host != gate"
 
 BEHAVIOURS = [
@@ -256,10 +255,10 @@ BEHAVIOURS = [
         "a run on all hosts includes the host",
         shown(f"[ $CARILLON_HOST != @HOST ] || {{ {WHERE}; }}", on=None, user=None, target="all"),
         HERE,
-        warning=ACCOUNTS,
     ),
     Behaviour("a step selects the host", steps(shown(WHERE, on="host = @HOST"), on="@OTHER"), HERE),
     # Users
+    Behaviour("a job without a user has the host's account", shown(WHO, user=None), REMOTE),
     Behaviour("a job chooses its user", shown(WHO, user="app"), APP),
     Behaviour("a step chooses its user", steps(shown(WHO, user="app"), shown(WHO)), APP + REMOTE),
     # Variables
@@ -375,7 +374,6 @@ LEFT_OUT = "host 'far' is left out: "
 DIFFERENCES = [
     ({"user": "worker"}, FAILS + "user 'worker'.*--allow-user"),
     ({"user": "worker", "target": None, "on": "far"}, "host 'far' .*user 'worker'.*--allow-user"),
-    ({"user": None}, ACCOUNTS),
     ({"command": None, "handler": "report", "user": None}, FAILS + "runs only commands"),
     ({"launcher": "http", "command": "GET http://127.0.0.1/"}, FAILS + "launcher 'http'"),
     ({"isolation": "sandbox"}, FAILS + "'sandbox'"),

@@ -44,14 +44,16 @@ extension HTML {
 
   /// Renders a message with links in place of commands. They open another tab, so a form keeps its input.
   static func advice(_ message: String) -> HTML {
-    var (html, rest) = (HTML(), message.startIndex)
+    var (html, rest, label) = (HTML(), message.startIndex, "")
     for match in message.matches(of: #/(run)?(?: 'clusterctl ([^']+)'|: clusterctl (.+))/#) {
       let command = match.2 ?? match.3 ?? ""
       let pages = equivalents(for: String(command.split(separator: " ").dropFirst(2).first ?? ""))
       guard let page = pages.first(where: { command.hasPrefix($0.command) }) else { continue }
+      // Two alternative commands can have the same page.
+      defer { (rest, label) = (match.range.upperBound, page.label) }
+      if page.label == label, message[rest..<match.range.lowerBound] == " or" { continue }
       html += .text(message[rest..<match.range.lowerBound] + (match.1 == nil ? " " : "use "))
       html += #"<a href="\#(page.target)" target="_blank">the \#(page.label)</a>"#
-      rest = match.range.upperBound
     }
     return html + .text(String(message[rest...]))
   }

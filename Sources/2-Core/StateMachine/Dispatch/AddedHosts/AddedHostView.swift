@@ -94,7 +94,7 @@ extension Rendering {
     guard machine.version.follows(.oneHostPerMachine) else { return [] }
     let lost = labels.isEmpty ? "" : " and the labels " + labels.map(\.key).joined(separator: ", ")
     return [
-      "host '\(host)' has lost its connection\(lost), but its worker still runs jobs: to remove the "
+      "host '\(host)' has lost its connection\(lost), but stays, because it has a worker: to remove the "
         + "host, stop the worker and run 'clusterctl host forget \(host)'"
     ]
   }

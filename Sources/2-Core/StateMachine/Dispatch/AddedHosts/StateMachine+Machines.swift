@@ -25,6 +25,25 @@ extension StateMachine {
     if hosts.added[name] != nil { keepListed(name, &output) }
   }
 
+  /// Returns the SSH account that a host keeps for the work that could run there before it got this
+  /// worker. Without it, installing a worker would move that work to another account, often root.
+  func keptAccount(on worker: SessionState, for kind: ReadyIndex.KindName) -> String? {
+    guard version.follows(.oneHostPerMachine), let host = hosts.added[worker.hostLabel],
+      let joined = hosts[host.name]?.listing?.joined, host.status.added <= joined,
+      let requirements = kind.requirements, requirements.selectsAddedHosts,
+      requirements.gap(of: host.identity, at: version) == nil,
+      case let account = host.connection.usualAccount, !account.isEmpty,
+      [account, "*"].contains(where: worker.capabilities.users.hasBytes(of:))
+    else { return nil }
+    return account
+  }
+
+  /// Whether a host has left its inventory, while its machine is still known under another name.
+  func isFormerName(_ host: AddedHost) -> Bool {
+    func hasLeft(_ name: String) -> Bool { !labels(ofHost: name).value(of: "import.left").isEmpty }
+    return hasLeft(host.name) && !aliases(of: host.name).allSatisfy(hasLeft)
+  }
+
   /// Returns the other names of a host's machine, which are those with the same SSH address.
   func aliases(of name: String) -> [String] {
     guard version.follows(.oneHostPerMachine), !hosts.added.all.isEmpty,

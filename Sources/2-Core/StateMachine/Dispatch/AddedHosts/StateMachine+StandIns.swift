@@ -35,9 +35,13 @@ extension StateMachine {
     let named = (name ?? selectors.compactMap(\.onlyHost).last).map {
       hosts.added[$0].map { [$0] } ?? []
     }
+    func isAskedFor() -> Bool {
+      selectors.contains { $0.text != ReadyIndex.KindName.anyHost && !$0.matches(SessionState()) }
+    }
     return (named ?? hosts.added.all).filter { host in
       selectors.allSatisfy { $0.matches(host.identity) }
         && (kind.isHostTest || !hasOwnWorker(host: host.name))
+        && (!isFormerName(host) || isAskedFor())
     }
   }
 
@@ -72,7 +76,7 @@ extension StateMachine {
     -> SessionState?
   {
     guard host.status.awaySince == nil || kind.isHostTest, serves(session, host),
-      !isAboutToReboot(session)
+      !isAboutToReboot(session), !isSpared(session, from: host, kind)
     else { return nil }
     var copy = session
     (copy.host, copy.labels, copy.isStandIn) = (host.name, host.identity.labels, true)
@@ -87,6 +91,17 @@ extension StateMachine {
     let own = kind.isHostTest ? .open : hosts.maintenance.availability(of: host.name)
     if own.rawValue > copy.availability.rawValue { copy.availability = own }
     return copy
+  }
+
+  /// A worker on an added host is there for that host's own work. It gets the keys and commands of
+  /// others only if their `worker_selector` asks for that, or if no other worker can take them.
+  private func isSpared(_ session: SessionState, from host: AddedHost, _ kind: ReadyIndex.KindName)
+    -> Bool
+  {
+    !session.hostLabels.isEmpty && host.workerSelector == nil
+      && sessions.withoutHostLabels.contains {
+        sessions[$0].requestsWork && standIn($0, running: kind, on: host) != nil
+      }
   }
 
   /// Returns the stand-in of the session at `index`, if it can run the kind.
@@ -143,7 +158,8 @@ extension StateMachine {
 }
 
 extension ReadyIndex.KindName {
-  private static let everyHost = try? PlacementRule(Placement(required: "host:*"))
+  fileprivate static let anyHost = "host:*"
+  private static let everyHost = try? PlacementRule(Placement(required: anyHost))
 
   /// The same work with a further selector, which asks for every host.
   var onEveryHost: Self {

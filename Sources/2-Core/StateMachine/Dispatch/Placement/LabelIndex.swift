@@ -6,6 +6,9 @@ import Units
 struct LabelIndex: Sendable {
   private var sessions: [Hash128: [RecordID]] = [:]
 
+  /// The key of the sessions that have no labels from an added host.
+  static let noHostLabels = key("", "")
+
   static func key(_ name: String, _ value: String) -> Hash128 {
     Hash128(of: Bytes(name.utf8) + [0] + value.utf8)
   }
@@ -34,6 +37,6 @@ struct LabelIndex: Sendable {
     Set(
       session.allLabels.map { key($0.key, $0.value) } + [
         key(SessionState.hostKey, session.hostLabel)
-      ])
+      ] + (session.hostLabels.isEmpty ? [noHostLabels] : []))
   }
 }

@@ -66,8 +66,13 @@ extension Rendering {
 
   static func unknownHosts(of id: RecordID, _ machine: StateMachine) -> [String] {
     machine.executions.slot(of: id).map {
-      unknownHosts(in: Admission.kind(of: $0, in: machine), machine)
+      unknownNames(in: Admission.kind(of: $0, in: machine), machine)
     } ?? []
+  }
+
+  /// Warns about the hosts and groups that a selector names, but that do not exist.
+  static func unknownNames(in kind: ReadyIndex.KindName, _ machine: StateMachine) -> [String] {
+    unknownHosts(in: kind, machine) + machine.groupWarnings([kind]).map(\.message)
   }
 
   private static func words(for gap: Requirements.Gap, of session: SessionState) -> String {

@@ -64,6 +64,7 @@ extension StateMachine {
         let own = worker.capabilities.users.first, own != usual,
         kinds.contains(where: {
           $0.requirements?.selectors.isEmpty == false && mayRun($0, on: worker)
+            && keptAccount(on: worker, for: $0) == nil
         })
       else { continue }
       let text = """
@@ -76,7 +77,8 @@ extension StateMachine {
   }
 
   /// An exclusion of a renamed or misspelt group would silently exclude nothing.
-  private func groupWarnings(_ kinds: [ReadyIndex.KindName]) -> [Warning] {
+  func groupWarnings(_ kinds: [ReadyIndex.KindName]) -> [Warning] {
+    guard version.follows(.namedOmissions) else { return [] }
     let keys = kinds.flatMap { $0.requirements?.selectors.flatMap(\.keys) ?? [] }
     return Set(keys.filter { $0.hasPrefix("group.") }).sorted().filter { key in
       !hosts.added.all.contains { !$0.definition.labels.value(of: key).isEmpty }

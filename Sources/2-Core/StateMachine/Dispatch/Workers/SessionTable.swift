@@ -183,6 +183,10 @@ struct SessionTable: Sendable {
   /// Call this when the hosts that the sessions can serve have changed.
   mutating func placementsChanged() { revision += 1 }
 
+  var withoutHostLabels: some Sequence<Int> {
+    byLabel.sessions(withOneOf: [LabelIndex.noHostLabels]).lazy.compactMap(index(of:))
+  }
+
   /// Returns session indexes in ascending order. They include every session that meets the
   /// requirements, and possibly others.
   func candidates(for requirements: Requirements?) -> [Int] {

@@ -150,8 +150,21 @@ extension StateMachine {
   /// Returns nil if the attempt runs its job's definition unchanged.
   func commandJob(of slot: Int32) -> Job? {
     let remote = remoteHost(of: slot)
-    guard remote != nil || executions[slot].options.flow?.isCommandStep == true else { return nil }
+    var account: String?
+    if remote == nil, !hosts.added.all.isEmpty,
+      let index = sessions.index(of: executions[slot].session)
+    {
+      account = keptAccount(on: sessions[index], for: Admission.kind(of: slot, in: self))
+    }
+    let reboots = executions[slot].reboot != nil
+    guard
+      remote != nil || account != nil || reboots
+        || executions[slot].options.flow?.isCommandStep == true
+    else { return nil }
     var job = process(of: slot, version: executions[slot].version)
+    if let account, job.user.isEmpty { job.user = account }
+    // A delayed reboot, as in `(sleep 5; reboot) &`, must not be killed as a leftover process.
+    if reboots, !job.keepBackground { job.waitForBackground = true }
     // A worker of release 0.3.0 does not set the variable itself. `Lease.host` overrides this value.
     job.environment.append(Label(Lease.hostVariable, remote ?? hostLabel(of: slot)))
     if job.launcher == "ssh", version.follows(.oneHostPerMachine),

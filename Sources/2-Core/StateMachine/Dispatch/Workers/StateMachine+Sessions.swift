@@ -130,6 +130,7 @@ extension StateMachine {
     }
     guard sessions[index].isDraining == undo || sessions[index].drain != before else { return }
     sessions[index].isDraining = !undo
+    if !hosts.added.all.isEmpty { sessions.placementsChanged() }
     let session = sessions[index]
     output.put(Keys.key(.session, session.id), session.encoded())
     output.leaderEffects.append(

@@ -11,6 +11,7 @@ extension StateMachine {
   mutating func markSilent(at index: Int, _ output: inout ApplyOutput) {
     guard version.follows(.silentSessions), sessions[index].silentSince == nil else { return }
     sessions[index].silentSince = time
+    if !hosts.added.all.isEmpty { sessions.placementsChanged() }
     output.put(Keys.key(.session, sessions[index].id), sessions[index].encoded())
     for slot in sessions[index].leases.compactMap(executions.slot(of:)) {
       checkSoon(executions[slot].job, &output)
@@ -23,6 +24,7 @@ extension StateMachine {
       return .success([])
     }
     sessions[index].silentSince = nil
+    if !hosts.added.all.isEmpty { sessions.placementsChanged() }
     for slot in sessions[index].leases.compactMap(executions.slot(of:)) {
       setOrphan(slot, false, &output)
     }

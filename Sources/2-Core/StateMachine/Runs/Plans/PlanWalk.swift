@@ -162,7 +162,7 @@ struct PlanWalk {
             .count { $0.awaySince == .epoch })
       hostCounts[kind] = row.hostCount
     }
-    plan.warnings += Rendering.unknownHosts(in: kind, machine).filter {
+    plan.warnings += Rendering.unknownNames(in: kind, machine).filter {
       !plan.warnings.contains($0)
     }
     if row.hostCount == 0 { warn(aboutHostsOf: part, row.path, kind, machine) }

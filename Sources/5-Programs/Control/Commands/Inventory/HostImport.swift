@@ -40,8 +40,17 @@ struct HostImport: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let listed = try await HostList.read("", on: cluster).items
     let (stored, given) = (HostApplier.definitions(of: listed), try flags.remembered())
-    let inventory = try AnsibleInventory(HostFile.text(file), file: file) { key, name in
-      (stored[name]?.labels ?? []).setting(given)["import.\(key)"]
+    let text = try HostFile.text(file)
+    func read(_ template: AddHostRequest?) throws -> AnsibleInventory {
+      try AnsibleInventory(text, file: file) { key, name in
+        ((stored[name] ?? template)?.labels ?? []).setting(given)["import.\(key)"]
+      }
+    }
+    // The hosts reveal the source, whose settings decide how the variables of a new host are read.
+    var inventory = try read(nil)
+    if inventory.names.contains(where: { stored[$0] == nil }) {
+      let own = try ImportPlan.source(of: inventory, file: file, named: source, among: stored)
+      inventory = try read(ImportPlan.template(for: own, among: stored))
     }
     Terminal.warn(inventory.warnings)
     let unusable = Problem("the inventory has no usable host", status: .data)
@@ -50,7 +59,7 @@ struct HostImport: ClusterCommand {
       inventory, file: file, source: source, isComplete: prune || source != nil, flags: flags,
       stored: stored)
     Terminal.warn(plan.warnings)
-    if plan.hosts.isEmpty, !inventory.names.isEmpty { throw unusable }
+    if plan.hosts.isEmpty || inventory.hosts.isEmpty, !inventory.names.isEmpty { throw unusable }
     let (vanished, removed) = (plan.vanishedGroups(of: stored), prune ? plan.left.map(\.host) : [])
     if !vanished.isEmpty || !removed.isEmpty {
       let jobs = try await cluster.allJobs()

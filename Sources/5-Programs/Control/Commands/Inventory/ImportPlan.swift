@@ -26,12 +26,12 @@ struct ImportPlan {
     flags: HostFlags, stored: [String: AddHostRequest]
   ) throws(Problem) {
     let members = Dictionary(grouping: stored.values.sorted { $0.host < $1.host }, by: \.source)
-    let source =
-      if let named { named } else { try Self.source(of: inventory, file: file, among: members) }
+    let source = try Self.source(of: inventory, file: file, named: named, among: stored)
     self.source = source
+    let template = Self.template(for: source, among: stored)
     for entry in inventory.hosts {
       let old = stored[entry.name]
-      guard let host = try definition(of: entry, over: old, flags) else { continue }
+      guard let host = try definition(of: entry, over: old ?? template, flags) else { continue }
       if let old, !old.source.isEmpty {
         let lost = old.groups.subtracting(host.groups)
         let others = members[old.source] ?? []
@@ -113,9 +113,12 @@ struct ImportPlan {
 
   /// Recognizes an inventory by its hosts, because a pipe has no name and file names are reused. An
   /// inventory that resembles no source starts a new one, which is named after its file.
-  private static func source(
-    of inventory: AnsibleInventory, file: String, among members: [String: [AddHostRequest]]
+  static func source(
+    of inventory: AnsibleInventory, file: String, named: String?,
+    among stored: [String: AddHostRequest]
   ) throws(Problem) -> String {
+    if let named { return named }
+    let members = Dictionary(grouping: stored.values, by: \.source)
     let sources = members.filter { !$0.key.isEmpty }.sorted { $0.key < $1.key }
     let stem = String(file.split(separator: "/").last?.prefix { $0 != "." } ?? "")
     let name = isSourceName(stem) ? stem : "inventory"
@@ -139,6 +142,32 @@ struct ImportPlan {
     return ([name] + numbered).first { members[$0] == nil } ?? name
   }
 
+  /// Returns the settings from earlier imports that all hosts of a source share, for its new hosts.
+  static func template(for source: String, among stored: [String: AddHostRequest])
+    -> AddHostRequest?
+  {
+    let members = stored.values.filter { $0.source == source && !$0.hasLeft }
+    let connections = members.compactMap(\.connection)
+    guard let first = members.first, var shared = connections.first,
+      connections.allSatisfy({ $0.launcher == shared.launcher })
+    else { return nil }
+    for other in connections {
+      if other.secret != shared.secret { shared.secret = "" }
+      if other.workerSelector != shared.workerSelector { shared.workerSelector = "" }
+      shared.users = shared.users.filter(other.users.contains).sorted()
+      shared.options = shared.options.filter {
+        other.options.contains($0) && !(AnsibleInventory.options + ["host_key"]).contains($0.key)
+      }
+    }
+    let remembered = AnsibleInventory.options.map { "import.\($0)" }
+    let labels = first.labels.filter { label in
+      remembered.contains(label.key) && members.allSatisfy { $0.labels.contains(label) }
+    }
+    // `definition(of:over:_:)` expects a remembered option to be in effect.
+    shared.options += labels.map { Label(String($0.key.dropFirst("import.".count)), $0.value) }
+    return AddHostRequest(labels: labels, connection: shared)
+  }
+
   static func isSourceName(_ name: String) -> Bool {
     name.wholeMatch(of: /[A-Za-z0-9][A-Za-z0-9._-]{0,62}/) != nil
   }
@@ -148,7 +177,8 @@ struct ImportPlan {
     of entry: AnsibleInventory.Entry, over old: AddHostRequest?, _ flags: HostFlags
   ) throws(Problem) -> AddHostRequest? {
     // A host keeps what an inventory cannot express, such as its host key.
-    var host = old ?? AddHostRequest(host: entry.name)
+    var host = old ?? AddHostRequest()
+    host.host = entry.name
     let stale = host.groups.union([Self.leftKey]).map { Label($0, "") }
     host.labels = host.labels.setting(stale + entry.labels + (try flags.remembered()))
     let defaults = AnsibleInventory.options.map { Label($0, host.labels["import.\($0)"] ?? "") }

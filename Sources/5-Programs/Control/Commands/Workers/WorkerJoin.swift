@@ -139,8 +139,8 @@ struct WorkerJoin: ClusterCommand {
       ? "replaces its labels until the cluster is upgraded, so repeat them with --label"
       : "keeps its labels"
     return """
-      note: \(host.name) is an SSH host. Its worker \(labels). Commands then run as the worker's user \
-      instead of the SSH account, and a job's own user must be allowed with --user
+      note: \(host.name) is an SSH host. Its worker \(labels). Allow the SSH account and the users \
+      of its jobs with --user, or else its commands will run as the worker's own user
       """
   }
 
