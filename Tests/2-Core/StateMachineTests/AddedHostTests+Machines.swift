@@ -66,10 +66,10 @@ extension AddedHostTests {
 
   @Test(arguments: ["", "named", "alone"])
   mutating func workerOfAnAddedHostServesOthersOnlyIfItHasTo(reason: String) throws {
-    if reason == "named" {
-      try addAndTest("web2") { $0.connection?.workerSelector = "host = web1" }
-    }
     let own = install(on: "web1")
+    if reason == "named" {
+      try addAndTest("web2") { $0.connection?.workerSelector = "host = web1 OR host = gate" }
+    }
     try run(on: "host = web2")
     if reason == "alone" {
       #expect(node.dispatch([own]).isEmpty)

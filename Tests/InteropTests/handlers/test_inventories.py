@@ -45,13 +45,13 @@ class RandomInventory:
         self.memberships[host] = self.random.sample(self.groups[:-1], count)
 
     def change(self):
-        """Removes, renames and moves one host each. Returns the names that have disappeared."""
+        """Removes, renames and moves one host each. Returns the first two old names."""
         left, renamed, moved = self.random.sample(sorted(self.ports), 3)
         for table in self.ports, self.memberships:
             del table[left]
             table[f"new-{renamed}"] = table.pop(renamed)
         self.regroup(moved, 1)
-        return {left, renamed}
+        return left, renamed
 
     def tree(self):
         groups = {
@@ -146,7 +146,8 @@ class Inventories(NodeCase):
                 cases = list(inventory.patterns(7))
                 compare(cases, self.listed_by_ansible(pattern for pattern, _ in cases))
 
-                gone = inventory.change()
+                left, renamed = inventory.change()
+                gone = {left, renamed}
                 listing, cases = self.export(inventory.tree()), list(inventory.patterns(7))
                 expected = self.listed_by_ansible(pattern for pattern, _ in cases)
                 warnings, findings = self.load(listing), self.departed()
@@ -154,7 +155,8 @@ class Inventories(NodeCase):
                     self.assertIn(f"{host}: left the source '{source}'", warnings)
                     self.assertIn(f"{host} ({source})", findings)
                 # Until they are pruned, the hosts that have left exist, but are in no group.
-                self.assertEqual(self.selected(""), expected[0] | gone)
+                # A renamed machine counts only under its new name.
+                self.assertEqual(self.selected(""), expected[0] | {left})
                 groups = " OR ".join(f"group.{group}=true" for group in inventory.groups)
                 self.assertEqual(self.selected(groups) & gone, set())
                 compare(cases[:1], expected[:1], only="group.all=true")
