@@ -215,6 +215,14 @@ final class LiveCluster: Sendable {
     try await client.write(method, request, attempts: attempts)
   }
 
+  /// Nodes build a long page on a thread of low priority, which a busy machine keeps waiting.
+  func longPage(_ request: ListExecutionsRequest) async throws -> ListExecutionsResponse {
+    var options = CallOptions()
+    (options.isRead, options.timeout) = (true, .seconds(120))
+    let path = Methods.ExecutionService.listExecutions.path
+    return try .init(decoding: try await client.unary(path, request.encoded(), options).message)
+  }
+
   func status() async throws -> ClusterStatus {
     try await read(Methods.ClusterService.getStatus, GetStatusRequest())
   }
@@ -240,8 +248,7 @@ final class LiveCluster: Sendable {
     var ids: [String] = []
     var request = ListExecutionsRequest(pageSize: 1_000, job: job)
     repeat {
-      let page: ListExecutionsResponse = try await read(
-        Methods.ExecutionService.listExecutions, request)
+      let page: ListExecutionsResponse = try await longPage(request)
       ids += page.executions.map(\.id)
       request.pageToken = page.nextPageToken
     } while !request.pageToken.isEmpty

@@ -67,9 +67,6 @@ extension ProcessTests {
         "schedule", "backfill", "noon", "--from", "2018-01-01", "--until", "2020-06-19",
         "--overlap", "allow", "--rate", "30/100ms", "--yes")
       #expect(try await kill(leader, during: "BACKFILL", cluster))
-      try await eventually("the last run", within: .seconds(30)) {
-        try await cluster.ctl("operation", "list", "-o", "json").text.contains(/"liveRuns": ?"?900/)
-      }
       // The command waits for the runs.
       #expect(try await cluster.ctl("queue", "purge", "daily", "--yes").status == 0)
       let (status, text) = try await command
@@ -108,7 +105,8 @@ extension ProcessTests {
     }
 
     /// Kills the leader once the newest operation of a kind has done something, and starts it again
-    /// after that operation. Returns whether another leader had to end it.
+    /// after that operation, or after a backfill's last run was created. Returns whether another
+    /// leader had to do the rest.
     private func kill(
       _ leader: Int, during kind: String, of job: String = "", _ cluster: LiveCluster
     ) async throws -> Bool {
@@ -121,7 +119,7 @@ extension ProcessTests {
           job.isEmpty || newest.selection?.filter.contains(job) == true
         else { return false }
         id = newest.id
-        return newest.done > 0
+        return newest.done > 0 || newest.liveRuns > 0
       }
       cluster.kill(leader)
       try await cluster.waitForExit(of: leader)
@@ -129,8 +127,11 @@ extension ProcessTests {
       var ended: Instant?
       try await eventually("the operation's end", within: .seconds(30)) {
         let operation: Operation? = try? await cluster.read(
-          Methods.OperationService.waitOperation, WaitOperationRequest(operation: id))
+          Methods.OperationService.getOperation, GetOperationRequest(operation: id))
         ended = operation?.endTime
+        if operation?.liveRuns == 900 {
+          ended = try await list("daily", cluster).compactMap(\.createTime).max()
+        }
         return ended != nil
       }
       try cluster.start(leader)
@@ -142,8 +143,7 @@ extension ProcessTests {
       var executions: [Execution] = []
       var request = ListExecutionsRequest(pageSize: 1_000, job: job)
       repeat {
-        let page: ListExecutionsResponse = try await cluster.read(
-          Methods.ExecutionService.listExecutions, request)
+        let page: ListExecutionsResponse = try await cluster.longPage(request)
         executions += page.executions
         request.pageToken = page.nextPageToken
       } while !request.pageToken.isEmpty
