@@ -20,7 +20,7 @@ extension Execution {
   /// The sentences about the hosts that the run has left out.
   var omissions: [String] { omittedHosts.map { LogText.printable($0.inWords) } }
 
-  /// What an attempt with `awaitingReboot` is doing.
+  /// The status text of an execution that is waiting for its host to reboot.
   var rebootText: String {
     "waiting for \(workerHost.isEmpty ? "the host" : LogText.printable(workerHost)) to reboot"
   }

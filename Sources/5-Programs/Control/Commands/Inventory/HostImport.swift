@@ -87,7 +87,7 @@ struct HostImport: ClusterCommand {
     var done = try await applier.store(
       hosts, over: stored, retesting: away, skipsRefused: true, on: cluster)
     // If no host was accepted, a flag is probably wrong, and a renamed host would be lost.
-    if done.refusals.count < max(1, plan.hosts.count) {
+    if done.refusals.count < max(1, hosts.count) {
       done.refusals += try await retire(plan.left, over: stored, on: cluster)
     }
     Terminal.warn(done.refusals.count > 1 ? done.refusals.prefix(20).map(\.message) : [])
