@@ -126,7 +126,8 @@ package final class WebConsole: Pages {
         switch route?.handler {
         case .page(let render): return try await render(context)
         case .form(let make):
-          try context.requireForForm(Routes.role(forFormAt: here.segments))
+          try context.requireForForm(
+            Routes.role(forFormAt: here.segments, manager: context.managerRole))
           return try await make(context).page()
         default: throw Failure(.notFound, .notFound, "there is no page at this URL")
         }

@@ -16,6 +16,10 @@ protocol EditableResource: WireMessage {
   static var displayNoun: String { get }
   static var home: Link { get }
   static var nameHint: String { get }
+  /// The role that creates, edits and deletes the resource. It defaults to operator.
+  static var editorRole: Access.Role { get }
+  /// The paths of the rows that only admins see.
+  static var adminPaths: [String] { get }
   /// - Parameter stored: the resource that is being edited, or nil for a new one.
   static func rows(for stored: Self?) -> [FormRow<Self>]
 
@@ -28,12 +32,21 @@ protocol EditableResource: WireMessage {
 
 extension EditableResource {
   static var displayNoun: String { noun }
+  static var editorRole: Access.Role { .operator }
+  static var adminPaths: [String] { [] }
+
+  static func visibleRows(for stored: Self?, _ context: RequestContext) -> [FormRow<Self>] {
+    rows(for: stored).filter { !adminPaths.contains($0.path) || context.may(.admin) }
+  }
 
   var link: Link { Self.home / name }
 
   func editButtons(_ context: RequestContext) -> [HTML] {
     let context = context.over(name: name)
-    return [context.button("Edit…", link / "edit"), context.button("Delete…", link / "delete")]
+    return [
+      context.button("Edit…", link / "edit", for: Self.editorRole),
+      context.button("Delete…", link / "delete", for: Self.editorRole),
+    ]
   }
 
   /// - Parameter next: the token of the next page.
@@ -42,7 +55,7 @@ extension EditableResource {
     ifEmpty hint: HTML, _ context: RequestContext
   ) -> Page {
     let new = context.over(name: nil).button(
-      "New \(displayNoun)…", home / "-" / "new", isMain: true)
+      "New \(displayNoun)…", home / "-" / "new", for: editorRole, isMain: true)
     return Page(
       title, refresh: 2,
       [

@@ -18,6 +18,7 @@ struct FormRow<Record: WireMessage>: Sendable {
   private var isExact = false
   /// Whether the form shows a decimal number for a value that the API and the flag take in thousandths.
   private var isInThousandths = false
+  private var isCumulative = false
 
   init(
     _ path: String, _ flag: String, _ field: @escaping @Sendable (Record) -> Field,
@@ -35,6 +36,13 @@ struct FormRow<Record: WireMessage>: Sendable {
   func repeated(clearedBy flag: String, items: (@Sendable (String) -> [String])? = nil) -> FormRow {
     var row = self
     (row.clearFlag, row.items) = (flag, items)
+    return row
+  }
+
+  /// Marks a list whose flag adds an item, while the same flag after `--remove-` takes one away.
+  var cumulative: FormRow {
+    var row = self
+    row.isCumulative = true
     return row
   }
 
@@ -73,6 +81,17 @@ struct FormRow<Record: WireMessage>: Sendable {
     if isInThousandths {
       let number = try? values.thousandths(path, in: 0...UInt32.max)
       return command.option(named: flag, number.map { String($0) } ?? text)
+    }
+    if isCumulative {
+      let initial = values.fields.first { $0.name == path }?.initial ?? ""
+      let old = initial.split(separator: "\n").map { String($0) }
+      let new = values.lines(path).map(\.trimmed)
+      var result = command
+      for item in new where !old.contains(item) { result = result.option(named: flag, item) }
+      for item in old where !new.contains(item) {
+        result = result.option(named: "remove-" + flag, item)
+      }
+      return result
     }
     if let clearFlag {
       guard !text.isEmpty else { return command.flag(named: clearFlag) }

@@ -3,7 +3,7 @@ import Messages
 /// The forms that create, edit and delete a named resource.
 enum ResourceForms<Resource: EditableResource> {
   static func create(_ context: RequestContext) async throws -> Form {
-    let rows = Resource.rows(for: nil)
+    let rows = Resource.visibleRows(for: nil, context)
     let name = Field("name", "Name", hint: Resource.nameHint).required
     var form = Form(
       "New \(Resource.displayNoun)", [name] + rows.map { $0.field(Resource()) }, context,
@@ -21,7 +21,7 @@ enum ResourceForms<Resource: EditableResource> {
 
   static func edit(_ context: RequestContext) async throws -> Form {
     let stored = try await Resource.find(context)
-    let rows = Resource.rows(for: stored)
+    let rows = Resource.visibleRows(for: stored, context)
     var form = Form(
       "Edit \(Resource.displayNoun) \(stored.name)", rows.map { $0.field(stored) }, context,
       back: stored.link)

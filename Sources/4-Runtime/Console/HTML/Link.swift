@@ -68,6 +68,7 @@ extension Link {
   static let modules = Link("modules")
   static let operations = Link("operations")
   static let freezes = Link("freezes")
+  static let teams = Link("teams")
   static let cluster = Link("cluster")
   static let access = Link("cluster", "access")
   static let audit = Link("cluster", "audit")

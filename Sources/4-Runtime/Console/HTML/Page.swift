@@ -52,6 +52,7 @@ extension Page {
     if top == .calendars { top = .schedules }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     var places = context.isOnlyRunner ? [] : Page.places
+    if context.showsTeams { places.insert(("Teams", Link.teams), at: max(0, places.count - 1)) }
     if context.isRunner { places.append(("Run a job", SelfService.address)) }
     let links = places.map { section -> HTML in
       let mark: HTML = section.target == current ? #" aria-current="page""# : ""

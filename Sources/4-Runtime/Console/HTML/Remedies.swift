@@ -32,7 +32,8 @@ extension HTML {
       ("module list", "Modules page", .modules), ("consumer list", "Consumers page", .consumers),
       ("access grant", "Access page", .access), ("access revoke", "Access page", .access),
       ("access tokens", "Access page", .access), ("access issuer", "Issuers page", Issuer.home),
-      ("execution", "Executions page", .executions),
+      ("execution", "Executions page", .executions), ("team update", "Teams page", .teams),
+      ("host update", "Hosts page", .hosts),
       ("cluster confirm-time", "Confirm time form", .cluster / "confirm-time"),
     ]
     guard !name.isEmpty else { return general }
@@ -83,7 +84,9 @@ extension RequestContext {
     case .noWorker: button("View hosts", .hosts, for: .viewer) + JoinForm.button(self)
     case .workersDraining, .workerFailed, .workerIdle, .workersSilent:
       button("View workers", .workers, for: .viewer)
-    case .secretUnavailable: overCluster.button("View secrets", .secrets, for: .admin)
+    case .secretUnavailable: mayManageSecrets ? button("View secrets", .secrets) : HTML()
+    case .teamSyncFailed:
+      button("View team", Link.teams / (warning.subjects.first ?? ""), for: .viewer)
     case .adminTokenExpiring: overCluster.button("View tokens", .access, for: .admin)
     case .clockJumped, .clusterTimeAhead:
       overCluster.button("Confirm time…", .cluster / "confirm-time", for: .admin)

@@ -28,12 +28,13 @@ final class Manual: Sendable {
     "queues": "docs/guides/concurrency.md", "pools": "docs/guides/concurrency.md",
     "holds": "docs/guides/concurrency.md", "freezes": "docs/operate/maintenance.md",
     "workers": "docs/operate/workers.md", "hosts/-/add": "docs/guides/ssh-hosts.md",
+    "hosts/*/assign": "docs/operate/teams.md",
     "hosts/*/drain": "docs/operate/host-maintenance.md", "hosts": "docs/guides/hosts.md",
     "modules": "docs/guides/modules.md", "cluster/confirm-time": "docs/operate/clocks.md",
     "cluster/settings": "docs/reference/limits.md", "cluster/secrets": "docs/guides/secrets.md",
     "cluster/access/issuers": "docs/operate/single-sign-on.md",
     "cluster/access": "docs/operate/access.md", "cluster/audit": "docs/operate/audit.md",
-    "cluster": "docs/operate/nodes.md",
+    "cluster": "docs/operate/nodes.md", "teams": "docs/operate/teams.md",
   ]
 
   private let directory: String

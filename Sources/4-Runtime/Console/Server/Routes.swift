@@ -139,6 +139,7 @@ enum Routes {
     ("hosts/-/add", .form(HostForm.make)),
     ("hosts/-/join", .form(JoinForm.make)),
     ("hosts/*", .page(HostPages.one)),
+    ("hosts/*/assign", .form(HostTeams.assign)),
     ("hosts/*/drain", .form(HostMaintenancePages.drain)),
     ("hosts/*/resume", .form(HostMaintenancePages.resume)),
     ("hosts/*/forget", .form(HostPages.forget)),
@@ -150,6 +151,11 @@ enum Routes {
     ("modules/*/disable", .form(ModuleForms.disable)),
     ("modules/*/rollback", .form(ModuleForms.rollBack)),
     ("modules/*/delete", .form(ModuleForms.delete)),
+    ("teams", .page(TeamPages.list)),
+    ("teams/-/new", .form(ResourceForms<Team>.create)),
+    ("teams/*", .page(TeamPages.one)),
+    ("teams/*/edit", .form(ResourceForms<Team>.edit)),
+    ("teams/*/delete", .form(ResourceForms<Team>.delete)),
     ("cluster", .page(ClusterPage.render)),
     ("cluster/confirm-time", .form(ClusterPage.confirmTime)),
     ("cluster/members/-/add", .form(MemberForms.add)),
@@ -187,9 +193,14 @@ enum Routes {
   private static let patterns = all.map { ($0.split(separator: "/").map(String.init), $1) }
 
   /// Returns the lowest role that can submit the form at a path.
-  static func role(forFormAt path: [String]) -> Access.Role {
+  ///
+  /// - Parameter manager: the user's `RequestContext.managerRole`.
+  static func role(forFormAt path: [String], manager: Access.Role) -> Access.Role {
     switch (path.first, path.last) {
-    case ("cluster", _), ("notices", _), ("jobs", "delete"), ("modules", "delete"): .admin
+    case ("jobs", "delete"), ("modules", "delete"): manager
+    case ("cluster", _) where path.starts(with: Link.secrets.segments) && path.last != "rotate":
+      manager
+    case ("cluster", _), ("notices", _), ("teams", _): .admin
     case ("jobs", "run"), ("executions", "cancel"): path.contains("-") ? .operator : .runner
     case ("executions", "approve"), ("executions", "refuse"): .approver
     case ("login", _): .unspecified

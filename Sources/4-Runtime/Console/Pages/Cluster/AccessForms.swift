@@ -9,6 +9,10 @@ enum AccessForms {
     let narrowings = [
       ("modules", "Modules"), ("queues", "Queues"), ("names", "Names (* is a wildcard)"),
     ]
+    let team = Field(
+      "team", "Team",
+      hint: "Limits the role to what this team owns. Roles for other teams are kept."
+    ).under("Limit the scope")
     let fields =
       [
         Field(
@@ -26,6 +30,7 @@ enum AccessForms {
         Field(
           "fixed_expiry", "Fixed expiry", .checkbox,
           hint: "If this is off, a worker's token is renewed while the worker is connected."),
+        team,
       ]
       + narrowings.map {
         Field($0, $1, hint: "Separate values with commas.").under("Limit the scope")
@@ -36,6 +41,7 @@ enum AccessForms {
     form.command = CLICommand("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
       .options("name", form.values.list("names")).option("owner", form["owner"])
+      .option("team", form.values.text("team"))
     if !isExternal {
       form.command = form.command?.option("days", form["lifetime"]).flag("new-token")
         .flag("fixed-expiry", if: form.values.flag("fixed_expiry"))
@@ -47,7 +53,8 @@ enum AccessForms {
       let binding = Binding(
         principal: values.text("principal"), role: values.choice("role"),
         modules: values.list("modules"),
-        names: values.list("names"), queues: values.list("queues"), owner: values.text("owner"))
+        names: values.list("names"), queues: values.list("queues"), owner: values.text("owner"),
+        team: values.text("team"))
       guard !isExternal, let days: UInt16 = try values.number("lifetime"), days > 0 else {
         try await context.perform(
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))

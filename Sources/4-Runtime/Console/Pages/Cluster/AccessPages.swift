@@ -143,13 +143,14 @@ enum AccessPages {
   }
 
   static func scope(_ binding: Binding) -> HTML {
-    let parts = [
+    let parts: [(String, [String])] = [
+      ("team", binding.team.isEmpty ? [] : [binding.team]),
       ("owner", binding.owner.isEmpty ? [] : [binding.owner]),
       ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),
     ]
-    .filter { !$0.1.isEmpty }.map {
+    let limits = parts.filter { !$0.1.isEmpty }.map {
       "\($0.0) \(HTML($0.1.map(HTML.code), separator: ", "))" as HTML
     }
-    return parts.isEmpty ? "everything" : HTML(parts, separator: "; ")
+    return limits.isEmpty ? "everything" : HTML(limits, separator: "; ")
   }
 }

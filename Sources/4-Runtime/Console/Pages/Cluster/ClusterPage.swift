@@ -10,6 +10,8 @@ enum ClusterPage {
     if context.overCluster.may(.viewer) { views.append(("Settings", SettingsPages.link)) }
     if context.overCluster.may(.admin) {
       views += [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)]
+    } else if context.mayManageSecrets {
+      views.append(("Secrets", .secrets))
     }
     return .heading("Cluster", about: about, actions: actions)
       + .tabs("Views", views.map { ($0, $1, $1.segments == context.here.segments) })

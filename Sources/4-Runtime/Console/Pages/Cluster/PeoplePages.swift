@@ -50,11 +50,36 @@ enum PeoplePages {
       ? "The person's tokens, sessions and streams end, and they cannot sign in until you unlock them."
       : "The person can sign in again, and has the same roles as before."
     form.command = CLICommand(locks ? "access lock" : "access unlock", form["principal"])
-    return form.submits(verb, done: locks ? "Locked out." : "Unlocked.") { values in
-      try await context.perform(
+    return form.submits(verb) { values in
+      let person: Person = try await context.write(
         Methods.AccessService.setLockOut,
         SetLockOutRequest(principal: values.text("principal"), locked: locks))
+      if locks, let page = await leftBehind(by: person, context) { return .show(page) }
+      return .done(locks ? "Locked out." : "Unlocked.", at: address)
     }
+  }
+
+  /// Returns a page that lists what continues without the person, or nil if nothing does.
+  private static func leftBehind(by person: Person, _ context: RequestContext) async -> Page? {
+    let filter = FilterText.all([FilterText.term("creator", person.principal), FilterText.waiting])
+    // The lock-out has succeeded, so a failure of this search must not be reported as its failure.
+    let list = try? await context.executions(filter, maximum: 20)
+    let waiting = list?.executions ?? []
+    guard !person.leftBehind.isEmpty || !waiting.isEmpty else { return nil }
+    let items = person.leftBehind.map { item -> HTML in "<li>\(item)</li>" }
+    let kept: HTML = "\(if: !items.isEmpty, "<ul>\(items)</ul>")"
+    let runs = waiting.isEmpty ? HTML() : ExecutionsPage.table(waiting, context).html
+    let heading = HTML.heading(
+      "Locked out",
+      about:
+        "\(HTML.person(person.principal)) left these behind. They remain until you remove them.",
+      actions: [context.button("People", address, for: .admin)])
+    return Page(
+      "Locked out", refresh: 0,
+      [
+        heading, .section("Schedules and tokens", kept),
+        .section("Waiting runs", aside: .link("View all", .executions(where: filter)), runs),
+      ])
   }
 
   static func token(_ context: RequestContext) async throws -> Form {

@@ -4,6 +4,7 @@ extension Secret: EditableResource {
   static let noun = "secret"
   static let home = Link.secrets
   static let nameHint = "For example, db/password."
+  static let adminPaths = ["admin_only"]
 
   var deletion: HTML {
     """
@@ -23,7 +24,10 @@ extension Secret: EditableResource {
     [
       .lines(
         "modules", \.modules, "module", "Allowed modules",
-        hint: "Enter one per line. If this is empty, every job can use the secret.", text: { $0 },
+        hint: """
+          Enter one per line. If this is empty, every job outside teams can use the secret, but a new \
+          secret named TEAM/… is limited to that team.
+          """, text: { $0 },
         parse: { $0.trimmed }
       ).repeated(clearedBy: "all-modules"),
       .flag(

@@ -15,8 +15,14 @@ enum SecretPages {
       ListSecretsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter),
       context
     )
-    let keys: SecretKeys = try await context.read(
-      Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
+    // A team's operators may not read the keys, and a denied call would be recorded in the audit log.
+    var keys: SecretKeys?
+    if context.overCluster.may(.admin) {
+      keys =
+        try await context.read(Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
+        as SecretKeys
+    }
+    let hostKeys = try await readHostKeys(among: list.secrets, context)
     var table = Table(
       "secrets",
       [
@@ -27,34 +33,37 @@ enum SecretPages {
       table.add(
         secret.name,
         [
-          .link(secret.name, secret.link), audience(secret), .muted(.excerpt(secret.description)),
+          .link(secret.name, secret.link), audience(secret, hostKeys),
+          .muted(.excerpt(secret.description)),
           .time(secret.updateTime), .time(secret.resolveTime),
         ])
     }
     let actions = [
-      context.button("New secret…", .secrets / "-" / "new", for: .admin, isMain: true),
+      context.button("New secret…", .secrets / "-" / "new", for: context.managerRole, isMain: true),
       context.button("Rotate key…", .secrets / "-" / "rotate", for: .admin),
     ]
     return Page(
       "Secrets", refresh: 5,
       [
-        ClusterPage.heading(actions: actions, context), .warnings(keys.warnings),
+        ClusterPage.heading(actions: actions, context), .warnings(keys?.warnings ?? []),
         listing.box(example: "Search by name, or filter: labels.team = billing"),
         table.html(ifEmpty: listing.nothing("secret", otherwise: "No secrets yet.")),
-        listing.pager(list.nextPageToken), .section("Encryption keys", holders(keys)),
+        listing.pager(list.nextPageToken), .section("Encryption keys", keys.map(holders) ?? HTML()),
       ])
   }
 
   static func one(_ context: RequestContext) async throws -> Page {
     let secret = try await Secret.find(context)
     let uses = Link.audit.with("filter", FilterText.term("subject", secret.name))
+    let audit = context.overCluster.may(.admin) ? HTML.link("View audit log", uses) : HTML()
+    let hostKeys = try await readHostKeys(among: [secret], context)
     let details = HTML.facts([
-      ("Available to", audience(secret)),
+      ("Available to", audience(secret, hostKeys)),
       (
         "Used by",
         secret.users.isEmpty ? .muted("nothing") : .text(secret.users.joined(separator: ", "))
       ),
-      ("Last used", .line(.time(secret.resolveTime), .link("View audit log", uses))),
+      ("Last used", .line(.time(secret.resolveTime), audit)),
       ("Version", .text(String(secret.version))), ("Updated", .time(secret.updateTime)),
       ("Encryption key", .code(secret.key)), ("Labels", .labels(secret.labels)),
     ])
@@ -64,7 +73,7 @@ enum SecretPages {
         .heading(
           "\(HTML.link("Secret", .secrets)) \(secret.name)",
           about: .excerpt(secret.description, bytes: 4_000),
-          actions: [context.button("Update value…", secret.link / "set", for: .admin)]
+          actions: [context.button("Update value…", secret.link / "set", for: context.managerRole)]
             + secret.editButtons(context)),
         .section("Details", details),
       ])
@@ -72,8 +81,8 @@ enum SecretPages {
 
   /// The value is not a `FormRow`, so that it never appears in the equivalent command.
   static func create(_ context: RequestContext) async throws -> Form {
-    let rows = Secret.rows(for: nil)
-    let name = Field("name", "Name", hint: Secret.nameHint).required
+    let rows = Secret.visibleRows(for: nil, context)
+    let name = Field("name", "Name", hint: teamHint(context) ?? Secret.nameHint).required
     var form = Form(
       "New secret", [name, value] + rows.map { $0.field(Secret()) }, context, back: .secrets)
     form.command = rows.command(CLICommand("secret set", form["name"]), form.values)
@@ -110,9 +119,28 @@ enum SecretPages {
     }
   }
 
-  private static func audience(_ secret: Secret) -> HTML {
+  /// Explains the names of new secrets to a user who may create them only within a team.
+  static func teamHint(_ context: RequestContext) -> String? {
+    guard let team = context.ownTeams.first, !context.overCluster.may(.admin) else { return nil }
+    return "Begin with the name of your team, as in \(team)/password."
+  }
+
+  /// Returns the names of the keys of SSH hosts, if one of the secrets could be mistaken for a hook's.
+  private static func readHostKeys(among secrets: [Secret], _ context: RequestContext) async throws
+    -> Set<String>
+  {
+    guard secrets.contains(where: { $0.noJobs && !$0.modules.isEmpty }) else { return [] }
+    let list: ListHostsResponse? = try await context.readIfServed(
+      Methods.HostService.listHosts, ListHostsRequest(pageSize: 1_000))
+    return Set((list?.hosts ?? []).compactMap { $0.definition?.connection?.secret })
+  }
+
+  static func audience(_ secret: Secret, _ hostKeys: Set<String>) -> HTML {
     guard !secret.modules.isEmpty else { return secret.noJobs ? "no jobs" : "all jobs" }
     let modules = HTML(secret.modules.map { .link($0, .module($0)) }, separator: ", ")
+    if secret.noJobs, hostKeys.contains(secret.name) {
+      return "SSH connections for the jobs of \(modules)"
+    }
     return secret.noJobs
       ? "hooks of \(modules)" : "jobs of \(modules)\(if: secret.adminOnly, " (admin only)")"
   }

@@ -112,11 +112,12 @@ enum ApprovalPages {
       .execution(execution.id), "\(execution.source)",
       "scheduled for \(HTML.time(execution.due?.dueTime ?? execution.dueTime))",
       hosts.isEmpty ? nil : "hosts: \(hosts)", execution.approval?.verdict)
-    // Only the reason for waiting has the email address of an issuer's user.
-    if let waiting = execution.waiting, waiting.reason == .approval,
-      execution.approval?.requesters.contains(where: { ExternalPrincipal($0) != nil }) == true
-    {
+    // The reason for waiting says who may approve, and has the email address of an issuer's user.
+    if let waiting = execution.waiting, waiting.reason == .approval {
       form.about = .line(form.about, .text(waiting.detail))
+    }
+    if execution.awaitsApproval, execution.approval?.notEditor == true {
+      form.about = .line(form.about, .text("whoever last edited the job cannot approve it"))
     }
     let plan: RunPlan? =
       execution.awaitsApproval

@@ -27,7 +27,7 @@ struct ExecutionQuery {
   static let fields = [
     "state", "job", "queue", "schedule", "priority", "dead_letter", "create_time", "end_time",
     "parent", "error", "module", "approval", "labels", "status", "moduleId", "jobId", "completedAt",
-    "createdAt", "host", "worker", "backfill",
+    "createdAt", "host", "worker", "backfill", "creator",
   ]
 
   let search: TypedSearch

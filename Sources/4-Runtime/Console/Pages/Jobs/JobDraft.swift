@@ -30,9 +30,7 @@ struct JobDraft: Sendable {
     (self.context, self.base, values, secret) = (
       context, base, Self.jobValues(form), NewSecret(form)
     )
-    var kept = Job(
-      name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
-    (kept.target, kept.edition) = (base.target, base.statedEdition)
+    var kept = Self.keptFields(of: base)
     if values.changed.contains("steps") { kept.steps = base.steps }
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
     self.schedules = schedules.filter { $0.name != "default" && form.flag("named_schedules") }
@@ -44,6 +42,15 @@ struct JobDraft: Sendable {
       (own.zone, job.schedule) = (job.zone, "")
       self.schedules.append(own)
     }
+  }
+
+  /// Returns the fields that an edit sends as a whole, although the user may change only a part.
+  static func keptFields(of base: Job) -> Job {
+    var kept = Job(
+      name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
+    (kept.target, kept.edition) = (base.target, base.statedEdition)
+    kept.approval = base.approval
+    return kept
   }
 
   /// Returns only the job's own fields, with the new secret added to its secrets.

@@ -23,7 +23,12 @@ enum JobEditor {
     let own = context.ownModules
     var start = blank
     start.edition = await context.newestEdition.stored
-    start.module = own.contains(context.module) ? context.module : own.first ?? ""
+    if let first = own.first {
+      let covered = context.over(module: context.module, queue: nil, name: nil).may(.operator)
+      start.module = covered && !context.module.isEmpty ? context.module : first
+      // With several teams, the node chooses the queue for whichever module the user enters.
+      if own.count == 1, context.ownTeams == own { start.queue = first }
+    }
     let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, context)
     var form = Form(asFlow ? "New flow" : "New job", fields, context, back: .jobs)
     form.command = creation(form.values)

@@ -18,7 +18,8 @@ enum JobLayout {
       "name", "Name", .text, job.name,
       hint: "Use letters, digits, dots, dashes and underscores.")
     var first = isNew ? [name.required] : []
-    var folded = context.overCluster.may(.admin) ? NewSecret.fields : []
+    var folded = context.mayManageSecrets ? NewSecret.fields : []
+    if !folded.isEmpty, let hint = SecretPages.teamHint(context) { folded[0].hint = hint }
     if !job.module.isEmpty || !job.handler.isEmpty { first += take("module") }
     if !job.handler.isEmpty {
       first += take("handler")
@@ -87,7 +88,7 @@ enum JobLayout {
         list.pools.map(\.name), separator: "\n", isCut: !list.nextPageToken.isEmpty)
     }
     // A denied call would be recorded in the audit log.
-    if context.overCluster.may(.admin),
+    if context.mayManageSecrets,
       let list: ListSecretsResponse = try await context.readIfServed(
         Methods.SecretService.listSecrets, ListSecretsRequest(pageSize: size))
     {

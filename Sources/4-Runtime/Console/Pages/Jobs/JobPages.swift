@@ -32,6 +32,8 @@ enum JobPages {
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(pageSize: 24, filter: scope, omitParts: true))
     let recent = Array(stored.executions.prefix(10))
+    // A team's operators could otherwise evade an approval rule by creating the job again.
+    let remover: Access.Role = job.approval == nil ? rights.managerRole : .admin
     let actions = [
       job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
@@ -40,7 +42,7 @@ enum JobPages {
       rights.button("Export", job.link / "export", for: .viewer),
       IncidentPages.silenceButton(job: job.name, rights),
       job.isEnabled ? rights.button("Disable…", job.link / "disable") : "",
-      rights.button("Delete…", job.link / "delete", for: .admin),
+      rights.button("Delete…", job.link / "delete", for: remover),
     ]
     let hasTrigger = summary.scheduleCount > 0 || !summary.events.isEmpty || summary.atBoot
     let about = HTML.line(

@@ -13,6 +13,8 @@ struct ModuleJobTable {
   private var entries: [String: JSON] = [:]
   private var schedules: [String: [Schedule]] = [:]
   private var hasAllSchedules = false
+  /// The queue that replaces `default` in the manifest, if the module belongs to a team.
+  private var teamQueue: String?
 
   private init(_ module: Module) {
     handlers = Dictionary(module.handlers.map { ($0.job, $0) }) { $1 }
@@ -33,6 +35,11 @@ struct ModuleJobTable {
       Methods.JobService.listJobs,
       ListJobsRequest(pageSize: pageSize, pageToken: listing.pageToken, module: module.name))
     var all = ModuleJobTable(module)
+    let team = TeamName.owning(module.name)
+    if list.jobs.contains(where: { $0.queue == team }), try await context.teamNames().contains(team)
+    {
+      all.teamQueue = team
+    }
     try await all.readSchedules(module.name, context)
     var rows = list.jobs.map { (name: $0.name, cells: all.cells($0, context)) }
     let isEnabled = module.state == .enabled
@@ -117,7 +124,8 @@ struct ModuleJobTable {
       compare("retries", "\(job.retry?.retries ?? 0)", "\(declared.retries ?? 0)")
     }
     if let entry = entries[job.name] {
-      compare("queue", job.queue, entry["queue"]?.text ?? "default")
+      let queue = entry["queue"]?.text ?? "default"
+      if queue != "default" || job.queue != teamQueue { compare("queue", job.queue, queue) }
       compare("priority", "\(job.priority)", "\(entry["priority"]?.integer ?? 5)")
       compare(
         "concurrency", "\(job.concurrency?.limit ?? 0)", "\(entry["concurrency"]?.integer ?? 0)")

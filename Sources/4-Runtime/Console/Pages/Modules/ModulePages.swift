@@ -81,7 +81,7 @@ enum ModulePages {
         context.button("Upload new version…", ModuleUpload.link),
         context.button("Disable…", module.link / "disable"),
       ]
-      : [context.button("Delete…", module.link / "delete", for: .admin)]
+      : [context.button("Delete…", module.link / "delete", for: context.managerRole)]
     let standstill = HTML.callout(
       .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
       actions: context.formButton("Enable…", module.link / "enable")

@@ -73,7 +73,7 @@ enum HoldPages {
   private static func button(_ hold: HoldRecord, _ context: RequestContext) -> HTML {
     let own =
       switch hold.scope {
-      case .pool: context.overCluster
+      case .pool: context.over(team: TeamName.owning(hold.name))
       case .queue: context.over(queue: hold.name)
       default: context.over(module: nil, queue: nil, name: hold.job)
       }

@@ -36,8 +36,10 @@ enum HostForm {
         "connection.worker_selector", "Workers that may connect", .text, old.workerSelector,
         hint: "A host name, or a filter such as zone = dmz. Default: all."),
     ]
+    let teams = try await context.teamNames()
+    let owners: [Field] = teams.isEmpty ? [] : HostTeams.fields(host.owners, among: teams)
     var form = Form(
-      isNew ? "Add an SSH host" : "Edit host \(name)", fields, context,
+      isNew ? "Add an SSH host" : "Edit host \(name)", fields + owners, context,
       back: isNew ? .hosts : .host(name))
     @Sendable func request(_ values: FormValues) throws(Failure) -> AddHostRequest {
       let connection = HostConnection(
@@ -48,7 +50,7 @@ enum HostForm {
         users: values.list("connection.users"))
       return AddHostRequest(
         host: values.text("host"), labels: try values.labels("labels"), connection: connection,
-        replace: !isNew)
+        replace: !isNew, owners: HostTeams.changedOwners(in: values))
     }
     if isNew, let shown = try? request(form.values), let new = shown.connection {
       form.command = CLICommand("host add", shown.host).option("via", new.launcher)
@@ -56,6 +58,7 @@ enum HostForm {
         .options("with", new.options.map { "\($0.key)=\($0.value)" })
         .options("allow-user", new.users)
         .option("secret", new.secret).option("workers", new.workerSelector)
+        .options("team", shown.owners?.teams ?? []).flag("shared", if: shown.owners?.shared == true)
     }
     let hasWorker = host.definition != nil && host.connection == nil
     if hasWorker {

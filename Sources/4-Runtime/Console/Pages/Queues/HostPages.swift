@@ -71,6 +71,7 @@ enum HostPages {
       term, "state = RUNNING", maximum: 20, oldestFirst: true)
     let ended = try await context.executions(term, "state != RUNNING", maximum: 20)
     let facts = HTML.facts([
+      ("Teams", HostTeams.html(host.owners, context)),
       ("Jobs that target this host", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
       ("Recent workers", workers.workers.isEmpty ? names(host.workers) : nil),
       ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
@@ -86,6 +87,7 @@ enum HostPages {
     ])
     let workerTable = try await WorkerPages.table(
       workers.workers, hosts: [host], showsFeatures: true, context)
+    let assign = try await HostTeams.button(host, context)
     let history = ExecutionsPage.table(ended.executions, within: term, context)
     let nothing: HTML =
       ended.nextPageToken.isEmpty
@@ -96,7 +98,7 @@ enum HostPages {
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [
-            HostMaintenancePages.buttons(host, context), HostForm.editButton(host, context),
+            HostMaintenancePages.buttons(host, context), HostForm.editButton(host, context), assign,
             IncidentPages.silenceButton(host: host.name, context.overCluster),
             forgetButton(host, context),
           ]),
@@ -143,14 +145,17 @@ enum HostPages {
     }
   }
 
-  private static func find(_ context: RequestContext) async throws -> Host {
+  static func find(_ context: RequestContext) async throws -> Host {
     try await context.read(Methods.HostService.getHost, GetHostRequest(host: context.name))
   }
 
   private static func table(_ hosts: [Host], _ context: RequestContext) -> Table {
     var table = Table(
       "hosts",
-      ["Host", "State", .init("Details", .wide), .init("Workers", .minor), .actions])
+      [
+        "Host", "State", .init("Details", .wide), .init("Teams", .named), .init("Workers", .minor),
+        .actions,
+      ])
     for host in hosts {
       let load: HTML = "\(host.running) of \(host.capacity) slots busy"
       table.add(
@@ -158,7 +163,8 @@ enum HostPages {
         [
           .link(markup: .excerpt(host.name), .host(host.name)),
           state(of: host) + HostMaintenancePages.badge(host),
-          host.state == .online ? load : reason(of: host), names(host.workers),
+          host.state == .online ? load : reason(of: host), HostTeams.html(host.owners, context),
+          names(host.workers),
           forgetButton(host, context),
         ])
     }

@@ -16,11 +16,17 @@ enum JoinForm {
   static func make(_ context: RequestContext) async throws -> Form {
     try context.overCluster.requireForForm(.admin)
     let members = try await context.status().addresses.joined(separator: ",")
-    let fields = [
+    var fields = [
       Field("host", "Name", hint: "For example, db1.").required,
       Field("labels", "Labels", .lines(2), hint: "Enter one KEY=VALUE per line, such as role=db."),
       Field("address", "Addresses at which the host reaches the nodes", .text, members).required,
     ]
+    let teams = try await context.teamNames().map { (value: $0, label: $0) }
+    if !teams.isEmpty {
+      let hint = "The host is given to this team, and its worker runs only that team's jobs."
+      let choices = [(value: "", label: "No team")] + teams
+      fields.insert(Field("team", "Team", .choice(choices), hint: hint), at: 1)
+    }
     var form = Form("Add a host", fields, context, back: .hosts)
     form.about = "The next page shows the command that starts a worker on the host."
     return form.submits("Show join command") { values in
@@ -34,11 +40,13 @@ enum JoinForm {
       try require(JoinLine.isHostName(line.host), "host", JoinLine.hostNameRule)
       try require(!line.labels.contains { $0.key == "host" }, "labels", "the name sets 'host'")
       try require(addresses.count == max(1, line.endpoints.count), "address", "use HOST:PORT")
+      var warnings: [String] = []
       func page(_ token: AccessToken?) -> Page {
         line.token = token
         let warning: HTML = "These addresses are reachable only from the nodes' own machine."
         let content: HTML = """
           <div class="form"><h1>Join \(line.host)</h1>\(if: isLocal, .callout(.warning, warning))\
+          \(HTML.warnings(warnings))\
           <p>Install Carillon's package on the host, and run this command there.\
           \(if: token != nil, " It contains a new token, and cannot be shown again.")</p>\
           <pre class="command">\(line.service)</pre><p>Or run the worker in the foreground:</p>\
@@ -56,11 +64,30 @@ enum JoinForm {
       try require(
         list.bindings.allSatisfy { $0.role == .worker }, "host",
         "'\(who)' has more than the worker role: remove its other roles on the Access page")
+      let team = values.text("team")
+      if !team.isEmpty {
+        try require(
+          list.bindings.allSatisfy { $0.team == team }, "team",
+          "'\(who)' has a role that is not limited to this team: remove it on the Access page")
+        warnings = try await give(line.host, to: team, context)
+      }
       // A host that joins again keeps the scope of its role.
-      let binding = list.bindings.isEmpty ? Binding(principal: who, role: .worker) : nil
+      let binding = list.bindings.isEmpty ? Binding(principal: who, role: .worker, team: team) : nil
       return try await AccessForms.issue(
         Methods.AccessService.createToken, to: who, context, page: page
       ) { CreateTokenRequest(token: Token(principal: who), secretHash: $0, binding: binding) }
     }
+  }
+
+  /// Returns the node's warnings, unless the host is new, which the node would only point out.
+  private static func give(_ host: String, to team: String, _ context: RequestContext) async throws
+    -> [String]
+  {
+    let known: Host? = try await context.readIfServed(
+      Methods.HostService.getHost, GetHostRequest(host: host))
+    let answer: AssignHostResponse = try await context.write(
+      Methods.HostService.assignHost,
+      AssignHostRequest(host: host, owners: HostOwners(teams: [team])))
+    return known == nil ? [] : answer.warnings
   }
 }

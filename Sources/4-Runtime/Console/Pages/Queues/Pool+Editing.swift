@@ -3,7 +3,8 @@ import Messages
 extension Pool: EditableResource {
   static let noun = "pool"
   static let home = Link.pools
-  static let nameHint = "Use lower-case letters, digits, dots, dashes and underscores."
+  static let nameHint =
+    "Use lower-case letters, digits, dots, dashes and underscores. A team's pool is named TEAM.NAME."
 
   var deletion: HTML { "A pool cannot be deleted while a job or an active execution uses it." }
   var editing: HTML {

@@ -31,7 +31,7 @@ enum PoolPages {
         No pools yet. A pool limits a resource that several jobs share, such as database \
         connections.
         """,
-      context.overCluster)
+      context.over(team: nil))
   }
 
   static func one(_ context: RequestContext) async throws -> Page {
@@ -49,7 +49,7 @@ enum PoolPages {
         .heading(
           "\(HTML.link("Pool", .pools)) \(pool.name)",
           about: .excerpt(pool.description, bytes: 4_000),
-          actions: pool.editButtons(context.overCluster)),
+          actions: pool.editButtons(context.over(team: TeamName.owning(pool.name)))),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Executions using this pool", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
       ])
