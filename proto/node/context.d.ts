@@ -78,6 +78,10 @@ export interface Context<Payload = any, Config = any> extends ContextMethods {
   isLastAttempt: boolean;
   /** The error of the previous attempt, or empty if there is none. */
   lastError: string;
+  /** The principal that started the run, or null if no person or token did. */
+  startedBy: string | null;
+  /** That principal's email address or name. */
+  startedByName: string | null;
   /** The W3C trace context, or empty if there is none. */
   traceparent: string;
   /** The fencing token of this attempt, a 64-bit number in decimal. */

@@ -96,4 +96,20 @@ package struct StateMutations: OptionSet, Sendable {
   package static let skipsInterruptedRollbacks = StateMutations(rawValue: 1 << 48)
   /// A requeue keeps a completed step although its inputs have changed.
   package static let keepsStaleSteps = StateMutations(rawValue: 1 << 49)
+  /// A team's jobs run on every host.
+  package static let sharesEveryHost = StateMutations(rawValue: 1 << 50)
+  /// Listeners count against the limit of an event before their filters and their teams are considered.
+  package static let countsEveryListener = StateMutations(rawValue: 1 << 51)
+  /// A handler can hold a queue or a pool that its team only shares.
+  package static let holdsSharedQueues = StateMutations(rawValue: 1 << 52)
+  /// An event's undeclared values reach the steps of its listeners, whoever sent it.
+  package static let trustsEverySender = StateMutations(rawValue: 1 << 53)
+  /// A team's listeners receive every event.
+  package static let hearsEveryEvent = StateMutations(rawValue: 1 << 54)
+  /// A team's handlers can emit every event.
+  package static let emitsEveryEvent = StateMutations(rawValue: 1 << 55)
+  /// A run's placement can select SSH hosts that its requester could not put into the job.
+  package static let widensPlacements = StateMutations(rawValue: 1 << 56)
+  /// A team's jobs and schedules can use every queue.
+  package static let entersForeignQueues = StateMutations(rawValue: 1 << 57)
 }

@@ -19,6 +19,8 @@ public struct HandlerContext: Sendable {
   /// The host that the execution runs for: its host in a run on many hosts, even if this step runs
   /// elsewhere, and otherwise the worker's `host` label.
   public var host: String { running.host }
+  /// The principal that started the run, or nil if no person or program with a token did.
+  public var startedBy: String? { running.lease.startedBy.isEmpty ? nil : running.lease.startedBy }
   /// The attempt number, starting at 1.
   public var attempt: Int { Int(running.lease.attempt) }
   /// Whether the job has no retry left if this attempt fails. Snoozed and lost attempts use no retry.

@@ -17,6 +17,8 @@ extension WireMessage {
     case let answer as RotateSecretKeyResponse: answer.warnings
     case let answer as ForgetHostResponse: answer.warnings
     case let answer as AddHostResponse: answer.warnings
+    case let answer as AssignHostResponse: answer.warnings
+    case let answer as Team: answer.warnings
     case let answer as EnqueueResponse: answer.warnings
     case let answer as ApplyModuleResponse: answer.warnings
     case let answer as FollowExecutionResponse: answer.warnings

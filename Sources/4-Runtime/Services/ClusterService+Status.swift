@@ -211,6 +211,7 @@ extension ClusterService {
     status.freezes = node.freezes
     status.held = node.heldSince != nil
     status.codedWarnings = nodeWarnings(own, at: now) + workerWarnings(visibility)
+    status.codedWarnings += node.readMachine { $0.syncFailures(visibility) } ?? []
     if let visibility, visibility.isLimited {
       status.queues = node.totals?.queues.filter { visibility.shows(queue: $0.name) } ?? []
     } else if let totals = node.totals {

@@ -69,15 +69,20 @@ extension ClusterService {
   func workerWarnings(_ visibility: Visibility?) -> [Warning] {
     let node = context.node
     var warnings: [Warning] = []
+    func isShown(_ session: RecordID) -> Bool {
+      node.readMachine { $0.shows(session: session, to: visibility) } != false
+    }
+    let problems = node.workerProblems.filter { isShown($0.key) }
     // A shared disk can stop thousands of workers, and `ListWorkers` shows them all.
-    for (session, problem) in node.workerProblems.sorted(by: { $0.key < $1.key }).prefix(8) {
+    for (session, problem) in problems.sorted(by: { $0.key < $1.key }).prefix(8) {
       let name = node.readMachine { $0.session(session)?.name ?? "" } ?? ""
       warnings.append(
         Warning(
           .workerFailed, about: name, message: "worker \(name) is not accepting jobs: \(problem)"))
     }
     if node.hasPendingWork {
-      for worker in node.idleWorkers where node.workerProblems[worker.session] == nil {
+      for worker in node.idleWorkers
+      where problems[worker.session] == nil && isShown(worker.session) {
         let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"
         let text =
           """
@@ -87,10 +92,10 @@ extension ClusterService {
         warnings.append(Warning(.workerIdle, about: worker.name, message: text))
       }
     }
-    let silent = node.silentWorkers
+    let silent = node.silentWorkers.filter { isShown($0.session) }
     let absent = node.readMachine { $0.sessionsOnAbsentHosts(among: silent.map(\.session)) } ?? []
     warnings += SilentWorkers.warnings(silent.map { ($0.name, absent.contains($0.session)) })
-    let draining = node.drainingWorkers
+    let draining = node.drainingWorkers.filter { isShown($0.session) }.map(\.name)
     if !draining.isEmpty {
       let names = Array(draining.prefix(8))
       let who =

@@ -11,6 +11,7 @@ struct HostService {
   func register(into router: inout Router) {
     typealias Method = Methods.HostService
     context.registerWrite(&router, Method.addHost, .addHost)
+    context.registerWrite(&router, Method.assignHost, .assignHost)
     context.registerRead(&router, Method.listHosts, .listHosts)
     context.registerRead(&router, Method.getHost, .getHost)
     context.registerWrite(&router, Method.drainHost, .drainHost)

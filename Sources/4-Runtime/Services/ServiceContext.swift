@@ -217,6 +217,9 @@ struct ServiceContext {
     switch command.header.kind {
     case .executeJob, .cancelExecution, .approveExecution, .runCommand:
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
+    case .disableJob:
+      let undoing = AnswerWarnings(Job.self) { $0.codedWarnings += $0.stopWarnings }
+      submit(command, after: check, for: call) { call.finish($0.with(undoing).with(warnings)) }
     case .createSchedule:
       submit(command, after: check, for: call) {
         ScheduleService(context: self).finishCreation(call, withSyncWarning($0).with(warnings))

@@ -25,6 +25,18 @@ extension Job {
       """
     return [Warning(.undoneBySync, about: owner, message: text)]
   }
+
+  /// The warning about disabling the job. A file undoes that only if it has the key `enabled`.
+  var stopWarnings: [Warning] {
+    guard !owner.isEmpty, !labels.contains(where: { $0.key.hasPrefix("set-by-code") }) else {
+      return syncWarnings(changing: ["enabled"])
+    }
+    let text = """
+      job '\(name)' is defined in the files of owner '\(owner)': if they say 'enabled: true', the next \
+      sync or apply undoes this stop, so remove that key
+      """
+    return [Warning(.undoneBySync, about: owner, message: text)]
+  }
 }
 
 extension ServiceContext {

@@ -2,7 +2,7 @@
 /** A number of seconds, or a number with a unit, such as "500ms" or "10m". */
 export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;
 export type Access_Role = "ROLE_UNSPECIFIED" | "VIEWER" | "OPERATOR" | "PUBLISHER" | "WORKER" | "ADMIN" | "ANYONE" | "RUNNER" | "BACKUP" | "SYNCER" | "APPROVER";
-export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED";
+export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE";
 export type RetryPolicy_Backoff = "BACKOFF_UNSPECIFIED" | "FIXED" | "EXPONENTIAL";
 export type RetryPolicy_OnLost = "ON_LOST_UNSPECIFIED" | "REPEAT" | "FAIL";
 export type Deduplication_Conflict = "CONFLICT_UNSPECIFIED" | "KEEP" | "REPLACE" | "AFTER" | "REFUSE" | "THROTTLE" | "DEBOUNCE";
@@ -110,8 +110,8 @@ export interface PoolClaim { pool: string; units: number; }
 export interface PoolClaimInput { pool?: string; units?: number; }
 export interface ResourceLimits { memoryBytes: number; cpuTime?: number; processes: number; openFiles: number; fileBytes: number; scratchBytes: number; cpuPermille: number; network: boolean; strict: boolean; }
 export interface ResourceLimitsInput { memoryBytes?: number; cpuTime?: Duration; processes?: number; openFiles?: number; fileBytes?: number; scratchBytes?: number; cpuPermille?: number; network?: boolean; strict?: boolean; }
-export interface Approval { by: Access_Role; notSelf: boolean; expiresAfter?: number; }
-export interface ApprovalInput { by?: Access_Role; notSelf?: boolean; expiresAfter?: Duration; }
+export interface Approval { by: Access_Role; notSelf: boolean; expiresAfter?: number; approvers: string[]; notEditor: boolean; }
+export interface ApprovalInput { by?: Access_Role; notSelf?: boolean; expiresAfter?: Duration; approvers?: ReadonlyArray<string>; notEditor?: boolean; }
 export interface Retention { completed?: Retention_Rule; failed?: Retention_Rule; cancelled?: Retention_Rule; keepLast?: number; }
 export interface RetentionInput { completed?: Retention_RuleInput; failed?: Retention_RuleInput; cancelled?: Retention_RuleInput; keepLast?: number; }
 export interface Retention_Rule { age?: number; count: number; bytes: number; }
@@ -166,8 +166,8 @@ export interface RotateTokenRequest { token: string; overlap?: number; lifetime?
 export interface RotateTokenRequestInput { token?: string; overlap?: Duration; lifetime?: Duration; secretHash?: Uint8Array; }
 export interface RevokeTokenRequest { token: string; principal: string; }
 export interface RevokeTokenRequestInput { token?: string; principal?: string; }
-export interface Binding { name: string; id: string; version: number; principal: string; role: Access_Role; modules: string[]; names: string[]; queues: string[]; quota?: Binding_Quota; owner: string; createTime?: Date; updateTime?: Date; creator: string; }
-export interface BindingInput { name?: string; id?: string; version?: number; principal?: string; role?: Access_Role; modules?: ReadonlyArray<string>; names?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; quota?: Binding_QuotaInput; owner?: string; createTime?: Date; updateTime?: Date; creator?: string; }
+export interface Binding { name: string; id: string; version: number; principal: string; role: Access_Role; modules: string[]; names: string[]; queues: string[]; quota?: Binding_Quota; owner: string; team: string; createTime?: Date; updateTime?: Date; creator: string; }
+export interface BindingInput { name?: string; id?: string; version?: number; principal?: string; role?: Access_Role; modules?: ReadonlyArray<string>; names?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; quota?: Binding_QuotaInput; owner?: string; team?: string; createTime?: Date; updateTime?: Date; creator?: string; }
 export interface Binding_Quota { callsPerSecond: number; streams: number; bytesPerSecond: number; }
 export interface Binding_QuotaInput { callsPerSecond?: number; streams?: number; bytesPerSecond?: number; }
 export interface CreateBindingRequest { binding?: Binding; }
@@ -202,8 +202,8 @@ export interface SignInOptions { issuers: string[]; authorizationUrl: string; lo
 export interface SignInOptionsInput { issuers?: ReadonlyArray<string>; authorizationUrl?: string; login?: BrowserLoginInput; }
 export interface BrowserLogin { id: string; code: string; consoleUrl: string; confirmed: boolean; }
 export interface BrowserLoginInput { id?: string; code?: string; consoleUrl?: string; confirmed?: boolean; }
-export interface Person { principal: string; displayName: string; groups: string[]; bindings: Binding[]; signInTime?: Date; locked: boolean; }
-export interface PersonInput { principal?: string; displayName?: string; groups?: ReadonlyArray<string>; bindings?: ReadonlyArray<BindingInput>; signInTime?: Date; locked?: boolean; }
+export interface Person { principal: string; displayName: string; groups: string[]; bindings: Binding[]; signInTime?: Date; locked: boolean; leftBehind: string[]; }
+export interface PersonInput { principal?: string; displayName?: string; groups?: ReadonlyArray<string>; bindings?: ReadonlyArray<BindingInput>; signInTime?: Date; locked?: boolean; leftBehind?: ReadonlyArray<string>; }
 export interface SetLockOutRequest { principal: string; locked: boolean; }
 export interface SetLockOutRequestInput { principal?: string; locked?: boolean; }
 export interface ListPeopleRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
@@ -244,6 +244,26 @@ export interface ListAuditEventsRequest { pageSize: number; pageToken: string; f
 export interface ListAuditEventsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
 export interface ListAuditEventsResponse { events: AuditEvent[]; nextPageToken: string; note?: ListNote; }
 export interface ListAuditEventsResponseInput { events?: ReadonlyArray<AuditEventInput>; nextPageToken?: string; note?: ListNoteInput; }
+export interface Team { name: string; id: string; version: number; description: string; operators: string[]; approvers: string[]; viewers: string[]; syncers: string[]; hosts: string[]; queues: string[]; pools: string[]; listens: string[]; emits: string[]; secrets: string[]; jobs: string[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; lastSync?: Team_Sync; reach?: Team_Reach; warnings: string[]; }
+export interface TeamInput { name?: string; id?: string; version?: number; description?: string; operators?: ReadonlyArray<string>; approvers?: ReadonlyArray<string>; viewers?: ReadonlyArray<string>; syncers?: ReadonlyArray<string>; hosts?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; pools?: ReadonlyArray<string>; listens?: ReadonlyArray<string>; emits?: ReadonlyArray<string>; secrets?: ReadonlyArray<string>; jobs?: ReadonlyArray<string>; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; lastSync?: Team_SyncInput; reach?: Team_ReachInput; warnings?: ReadonlyArray<string>; }
+export interface Team_Sync { time?: Date; commit: string; error: string; }
+export interface Team_SyncInput { time?: Date; commit?: string; error?: string; }
+export interface Team_Reach { modules: string[]; queues: string[]; pools: string[]; secrets: string[]; sharedHosts: string[]; workers: string[]; jobs: string[]; }
+export interface Team_ReachInput { modules?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; pools?: ReadonlyArray<string>; secrets?: ReadonlyArray<string>; sharedHosts?: ReadonlyArray<string>; workers?: ReadonlyArray<string>; jobs?: ReadonlyArray<string>; }
+export interface CreateTeamRequest { team?: Team; validateOnly: boolean; }
+export interface CreateTeamRequestInput { team?: TeamInput; validateOnly?: boolean; }
+export interface GetTeamRequest { team: string; }
+export interface GetTeamRequestInput { team?: string; }
+export interface ListTeamsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
+export interface ListTeamsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
+export interface ListTeamsResponse { teams: Team[]; nextPageToken: string; }
+export interface ListTeamsResponseInput { teams?: ReadonlyArray<TeamInput>; nextPageToken?: string; }
+export interface UpdateTeamRequest { team?: Team; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
+export interface UpdateTeamRequestInput { team?: TeamInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
+export interface DeleteTeamRequest { team: string; expectedVersion: number; validateOnly: boolean; }
+export interface DeleteTeamRequestInput { team?: string; expectedVersion?: number; validateOnly?: boolean; }
+export interface RecordSyncRequest { team: string; sync?: Team_Sync; }
+export interface RecordSyncRequestInput { team?: string; sync?: Team_SyncInput; }
 export interface Operation { id: string; kind: Operation_Kind; state: Operation_State; total: number; done: number; failed: number; skipped: number; description: string; error?: ItemError; itemErrors: ItemError[]; version: number; createTime?: Date; updateTime?: Date; creator: string; endTime?: Date; estimate?: number; selection?: Selection; subject: string; counting: boolean; cancelledBy: string; range?: TimeRange; priority: number; warnings: string[]; liveRuns: number; failedRuns: Operation_FailedRun[]; remainingRange?: TimeRange; }
 export interface OperationInput { id?: string; kind?: Operation_Kind; state?: Operation_State; total?: number; done?: number; failed?: number; skipped?: number; description?: string; error?: ItemErrorInput; itemErrors?: ReadonlyArray<ItemErrorInput>; version?: number; createTime?: Date; updateTime?: Date; creator?: string; endTime?: Date; estimate?: Duration; selection?: SelectionInput; subject?: string; counting?: boolean; cancelledBy?: string; range?: TimeRangeInput; priority?: number; warnings?: ReadonlyArray<string>; liveRuns?: number; failedRuns?: ReadonlyArray<Operation_FailedRunInput>; remainingRange?: TimeRangeInput; }
 export interface Operation_FailedRun { dueTime?: Date; execution: string; state: string; completedAs: string; }
@@ -272,8 +292,8 @@ export interface DueTime { schedule: string; dueTime?: Date; jitteredTime?: Date
 export interface DueTimeInput { schedule?: string; dueTime?: Date; jitteredTime?: Date; fireTime?: Date; grantTime?: Date; standsFor?: number; backfill?: string; }
 export interface ExecutionProgress { percent: number; message: string; }
 export interface ExecutionProgressInput { percent?: number; message?: string; }
-export interface ApprovalState { decision: ApprovalState_Decision; by: string; note: string; time?: Date; expireTime?: Date; role: Access_Role; notSelf: boolean; requesters: string[]; revision: number; }
-export interface ApprovalStateInput { decision?: ApprovalState_Decision; by?: string; note?: string; time?: Date; expireTime?: Date; role?: Access_Role; notSelf?: boolean; requesters?: ReadonlyArray<string>; revision?: number; }
+export interface ApprovalState { decision: ApprovalState_Decision; by: string; note: string; time?: Date; expireTime?: Date; role: Access_Role; notSelf: boolean; requesters: string[]; revision: number; approvers: string[]; notEditor: boolean; editors: string[]; }
+export interface ApprovalStateInput { decision?: ApprovalState_Decision; by?: string; note?: string; time?: Date; expireTime?: Date; role?: Access_Role; notSelf?: boolean; requesters?: ReadonlyArray<string>; revision?: number; approvers?: ReadonlyArray<string>; notEditor?: boolean; editors?: ReadonlyArray<string>; }
 export interface EnqueueRequest { job: string; payload?: any; contentType: string; queue: string; priority: number; dedupKey: string; concurrencyKey: string; fairnessKey: string; notBeforeTime?: Date; delay?: number; labels: Record<string, string>; startByTime?: Date; finishByTime?: Date; deduplication?: Deduplication; retry?: RetryPolicy; timeouts?: Timeouts; placement?: Placement; pools: PoolClaim[]; parent: string; children: EnqueueRequest[]; childPolicy: Execution_ChildPolicy; causation: string; correlation: string; target?: Target; fairnessWeight: number; validateOnly: boolean; }
 export interface EnqueueRequestInput {
   /** The name or ID of the job. Required. */ job?: string;
@@ -465,8 +485,8 @@ export interface CheckWorkspacesResponse { liveRuns: string[]; completedRuns: st
 export interface CheckWorkspacesResponseInput { liveRuns?: ReadonlyArray<string>; completedRuns?: ReadonlyArray<string>; }
 export interface Welcome { session: string; ttl?: number; node: string; leader: string; stillHeld: HeldLease[]; epoch: number; killGrace?: number; draining: boolean; capabilities?: Capabilities; warnings: string[]; }
 export interface WelcomeInput { session?: string; ttl?: Duration; node?: string; leader?: string; stillHeld?: ReadonlyArray<HeldLeaseInput>; epoch?: number; killGrace?: Duration; draining?: boolean; capabilities?: CapabilitiesInput; warnings?: ReadonlyArray<string>; }
-export interface Lease { execution: string; token: string; grant: number; job: string; handler: string; payload?: any; contentType: string; attempt: number; maxAttempts: number; timeout?: number; bundle: string; module: string; jobVersion: number; deadlineTime?: Date; due?: DueTime; config?: any; secrets: SecretReference[]; resources?: ResourceLimits; trace?: TraceContext; queue: string; labels: Record<string, string>; lastOutcome: Attempt_Outcome; lastError: string; killGrace?: number; progressTimeout?: number; origin: Execution_Origin; requeuedFrom: string; logs?: LogPolicy; event: string; parent: string; children: ChildResult[]; handlerPath: string; schedule: string; correlation: string; withoutContact?: number; launch?: Launch; masking?: MaskingPolicy; childrenPageToken: string; step: string; host: string; item?: any; run: string; runOutcome: Execution_State; uncountedAttempts: number; maxResultBytes: number; }
-export interface LeaseInput { execution?: string; token?: string; grant?: number; job?: string; handler?: string; payload?: unknown; contentType?: string; attempt?: number; maxAttempts?: number; timeout?: Duration; bundle?: string; module?: string; jobVersion?: number; deadlineTime?: Date; due?: DueTimeInput; config?: unknown; secrets?: ReadonlyArray<SecretReferenceInput | string>; resources?: ResourceLimitsInput; trace?: TraceContextInput; queue?: string; labels?: Record<string, string>; lastOutcome?: Attempt_Outcome; lastError?: string; killGrace?: Duration; progressTimeout?: Duration; origin?: Execution_Origin; requeuedFrom?: string; logs?: LogPolicyInput; event?: string; parent?: string; children?: ReadonlyArray<ChildResultInput>; handlerPath?: string; schedule?: string; correlation?: string; withoutContact?: Duration; launch?: LaunchInput; masking?: MaskingPolicyInput; childrenPageToken?: string; step?: string; host?: string; item?: unknown; run?: string; runOutcome?: Execution_State; uncountedAttempts?: number; maxResultBytes?: number; }
+export interface Lease { execution: string; token: string; grant: number; job: string; handler: string; payload?: any; contentType: string; attempt: number; maxAttempts: number; timeout?: number; bundle: string; module: string; jobVersion: number; deadlineTime?: Date; due?: DueTime; config?: any; secrets: SecretReference[]; resources?: ResourceLimits; trace?: TraceContext; queue: string; labels: Record<string, string>; lastOutcome: Attempt_Outcome; lastError: string; killGrace?: number; progressTimeout?: number; origin: Execution_Origin; requeuedFrom: string; logs?: LogPolicy; event: string; parent: string; children: ChildResult[]; handlerPath: string; schedule: string; correlation: string; withoutContact?: number; launch?: Launch; masking?: MaskingPolicy; childrenPageToken: string; step: string; host: string; item?: any; run: string; runOutcome: Execution_State; uncountedAttempts: number; maxResultBytes: number; startedBy: string; startedByName: string; }
+export interface LeaseInput { execution?: string; token?: string; grant?: number; job?: string; handler?: string; payload?: unknown; contentType?: string; attempt?: number; maxAttempts?: number; timeout?: Duration; bundle?: string; module?: string; jobVersion?: number; deadlineTime?: Date; due?: DueTimeInput; config?: unknown; secrets?: ReadonlyArray<SecretReferenceInput | string>; resources?: ResourceLimitsInput; trace?: TraceContextInput; queue?: string; labels?: Record<string, string>; lastOutcome?: Attempt_Outcome; lastError?: string; killGrace?: Duration; progressTimeout?: Duration; origin?: Execution_Origin; requeuedFrom?: string; logs?: LogPolicyInput; event?: string; parent?: string; children?: ReadonlyArray<ChildResultInput>; handlerPath?: string; schedule?: string; correlation?: string; withoutContact?: Duration; launch?: LaunchInput; masking?: MaskingPolicyInput; childrenPageToken?: string; step?: string; host?: string; item?: unknown; run?: string; runOutcome?: Execution_State; uncountedAttempts?: number; maxResultBytes?: number; startedBy?: string; startedByName?: string; }
 export interface ChildResult { execution: string; job: string; state: Execution_State; resultBytes: number; error: string; result?: any; contentType: string; step: string; host: string; itemNumber: number; exitCode: number; }
 export interface ChildResultInput { execution?: string; job?: string; state?: Execution_State; resultBytes?: number; error?: string; result?: unknown; contentType?: string; step?: string; host?: string; itemNumber?: number; exitCode?: number; }
 export interface ListChildResultsRequest { session: string; execution: string; token: string; pageToken: string; }
@@ -806,16 +826,22 @@ export interface RequeueDeadLettersRequest { consumer: string; selection?: Selec
 export interface RequeueDeadLettersRequestInput { consumer?: string; selection?: SelectionInput; validateOnly?: boolean; }
 export interface DiscardDeadLettersRequest { consumer: string; selection?: Selection; validateOnly: boolean; }
 export interface DiscardDeadLettersRequestInput { consumer?: string; selection?: SelectionInput; validateOnly?: boolean; }
-export interface Host { name: string; state: Host_State; awayTime?: Date; awayReason: Host_AwayReason; workers: string[]; capacity: number; running: number; softwareVersion: string; bootTime?: Date; expireTime?: Date; jobs: string[]; createTime?: Date; labels: Record<string, string>; maintenance?: Pause; drained: boolean; work: Host_Work[]; connection?: HostConnection; connectionTest?: ConnectionTest; definition?: AddHostRequest; aliases: string[]; }
-export interface HostInput { name?: string; state?: Host_State; awayTime?: Date; awayReason?: Host_AwayReason; workers?: ReadonlyArray<string>; capacity?: number; running?: number; softwareVersion?: string; bootTime?: Date; expireTime?: Date; jobs?: ReadonlyArray<string>; createTime?: Date; labels?: Record<string, string>; maintenance?: PauseInput; drained?: boolean; work?: ReadonlyArray<Host_WorkInput>; connection?: HostConnectionInput; connectionTest?: ConnectionTestInput; definition?: AddHostRequestInput; aliases?: ReadonlyArray<string>; }
+export interface Host { name: string; state: Host_State; awayTime?: Date; awayReason: Host_AwayReason; workers: string[]; capacity: number; running: number; softwareVersion: string; bootTime?: Date; expireTime?: Date; jobs: string[]; createTime?: Date; labels: Record<string, string>; maintenance?: Pause; drained: boolean; work: Host_Work[]; connection?: HostConnection; connectionTest?: ConnectionTest; definition?: AddHostRequest; aliases: string[]; owners?: HostOwners; }
+export interface HostInput { name?: string; state?: Host_State; awayTime?: Date; awayReason?: Host_AwayReason; workers?: ReadonlyArray<string>; capacity?: number; running?: number; softwareVersion?: string; bootTime?: Date; expireTime?: Date; jobs?: ReadonlyArray<string>; createTime?: Date; labels?: Record<string, string>; maintenance?: PauseInput; drained?: boolean; work?: ReadonlyArray<Host_WorkInput>; connection?: HostConnectionInput; connectionTest?: ConnectionTestInput; definition?: AddHostRequestInput; aliases?: ReadonlyArray<string>; owners?: HostOwnersInput; }
 export interface Host_Work { execution: string; job: string; startTime?: Date; usualEndTime?: Date; obstacle: string; }
 export interface Host_WorkInput { execution?: string; job?: string; startTime?: Date; usualEndTime?: Date; obstacle?: string; }
+export interface HostOwners { teams: string[]; shared: boolean; }
+export interface HostOwnersInput { teams?: ReadonlyArray<string>; shared?: boolean; }
+export interface AssignHostRequest { host: string; owners?: HostOwners; validateOnly: boolean; }
+export interface AssignHostRequestInput { host?: string; owners?: HostOwnersInput; validateOnly?: boolean; }
+export interface AssignHostResponse { warnings: string[]; }
+export interface AssignHostResponseInput { warnings?: ReadonlyArray<string>; }
 export interface HostConnection { launcher: string; options: Record<string, string>; secret: string; workerSelector: string; users: string[]; }
 export interface HostConnectionInput { launcher?: string; options?: Record<string, string>; secret?: string; workerSelector?: string; users?: ReadonlyArray<string>; }
 export interface ConnectionTest { execution: string; endTime?: Date; error: string; hostKey: string; }
 export interface ConnectionTestInput { execution?: string; endTime?: Date; error?: string; hostKey?: string; }
-export interface AddHostRequest { host: string; labels: Record<string, string>; connection?: HostConnection; replace: boolean; validateOnly: boolean; }
-export interface AddHostRequestInput { host?: string; labels?: Record<string, string>; connection?: HostConnectionInput; replace?: boolean; validateOnly?: boolean; }
+export interface AddHostRequest { host: string; labels: Record<string, string>; connection?: HostConnection; replace: boolean; validateOnly: boolean; owners?: HostOwners; }
+export interface AddHostRequestInput { host?: string; labels?: Record<string, string>; connection?: HostConnectionInput; replace?: boolean; validateOnly?: boolean; owners?: HostOwnersInput; }
 export interface AddHostResponse { testExecution: string; warnings: string[]; }
 export interface AddHostResponseInput { testExecution?: string; warnings?: ReadonlyArray<string>; }
 export interface ListHostsRequest { pageSize: number; pageToken: string; filter: string; }
@@ -1188,6 +1214,12 @@ export interface Methods {
   SetLockOut: [SetLockOutRequestInput, Person];
   ListPeople: [ListPeopleRequestInput, ListPeopleResponse];
   GetDisplayNames: [GetDisplayNamesRequestInput, DisplayNames];
+  CreateTeam: [CreateTeamRequestInput, Team];
+  GetTeam: [GetTeamRequestInput, Team];
+  ListTeams: [ListTeamsRequestInput, ListTeamsResponse];
+  UpdateTeam: [UpdateTeamRequestInput, Team];
+  DeleteTeam: [DeleteTeamRequestInput, Empty];
+  RecordSync: [RecordSyncRequestInput, Empty];
   GetOperation: [GetOperationRequestInput, Operation];
   ListOperations: [ListOperationsRequestInput, ListOperationsResponse];
   CancelOperation: [CancelOperationRequestInput, Operation];
@@ -1307,6 +1339,7 @@ export interface Methods {
   ResumeHost: [ResumeHostRequestInput, Empty];
   PreviewDrain: [PreviewDrainRequestInput, PreviewDrainResponse];
   AddHost: [AddHostRequestInput, AddHostResponse];
+  AssignHost: [AssignHostRequestInput, AssignHostResponse];
   ForgetHost: [ForgetHostRequestInput, ForgetHostResponse];
   CreateJob: [CreateJobRequestInput, Job];
   GetJob: [GetJobRequestInput, Job];

@@ -108,6 +108,10 @@ class Context(Generic[Payload, Config]):
         self.is_last_attempt = self.attempt - lease.uncounted_attempts >= self.max_attempts
         #: The error of the previous attempt, or "" if there is none.
         self.last_error = lease.last_error
+        #: The principal that started the run, or None if no person or token did.
+        self.started_by = lease.started_by or None
+        #: That principal's email address or name.
+        self.started_by_name = lease.started_by_name or None
         #: The W3C trace context, or "" if there is none.
         self.traceparent = lease.trace.traceparent
         #: The fencing token.

@@ -190,7 +190,7 @@ public struct RevokeTokenRequest: WireMessage {
 }
 
 /// Grants a role to a principal. The role applies to a record only if the record matches each of
-/// `modules`, `names` and `queues` that is not empty.
+/// `team`, `modules`, `names` and `queues` that is not empty.
 public struct Binding: WireMessage {
   /// Limits that each node enforces separately. 0 means no limit. If a principal has several bindings,
   /// the lowest limit applies.
@@ -233,6 +233,8 @@ public struct Binding: WireMessage {
   public var quota: Binding.Quota?
   /// The owner whose set of jobs a syncer may apply. The syncer role requires it, and no other role has it.
   public var owner: String = ""
+  /// Limits the role to what this team owns. The roles admin and backup cannot be limited to a team.
+  public var team: String = ""
   /// Output only. When the binding was created.
   public var createTime: Instant?
   /// Output only. When the binding was last changed.
@@ -242,7 +244,7 @@ public struct Binding: WireMessage {
   /// Output only. The principal that created the binding.
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, owner: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, owner: String = "", team: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -253,6 +255,7 @@ public struct Binding: WireMessage {
     self.queues = queues
     self.quota = quota
     self.owner = owner
+    self.team = team
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -585,21 +588,26 @@ public struct Person: WireMessage {
   public var signInTime: Instant?
   /// Whether the person is locked out.
   public var locked: Bool = false
+  /// Human-readable descriptions of the schedules and tokens that outlast the person's lock-out. Only
+  /// SetLockOut sets this field.
+  public var leftBehind: [String] = []
 
-  public init(principal: String = "", displayName: String = "", groups: [String] = [], bindings: [Binding] = [], signInTime: Instant? = nil, locked: Bool = false) {
+  public init(principal: String = "", displayName: String = "", groups: [String] = [], bindings: [Binding] = [], signInTime: Instant? = nil, locked: Bool = false, leftBehind: [String] = []) {
     self.principal = principal
     self.displayName = displayName
     self.groups = groups
     self.bindings = bindings
     self.signInTime = signInTime
     self.locked = locked
+    self.leftBehind = leftBehind
   }
 
   public init() {}
 }
 
 public struct SetLockOutRequest: WireMessage {
-  /// A principal, or the email address of exactly one person. Required.
+  /// A principal, or an email address. Nobody can sign in with a locked address, even if it is new to the
+  /// cluster. Required.
   public var principal: String = ""
   /// True locks the principal out, and false ends the lock-out.
   public var locked: Bool = false
@@ -966,6 +974,251 @@ public struct ListAuditEventsResponse: WireMessage {
     self.events = events
     self.nextPageToken = nextPageToken
     self.note = note
+  }
+
+  public init() {}
+}
+
+/// A group of people that shares the cluster with others. It owns every module, queue, pool, event and
+/// consumer whose name is the team's name, alone or followed by a dot, and the jobs of those modules. It
+/// also manages secrets named `TEAM/...`. Its jobs use nothing else, unless that is given to the team.
+public struct Team: WireMessage {
+  /// How a sync of the team's job files ended.
+  public struct Sync: WireMessage {
+    /// Output only. When the sync ended.
+    public var time: Instant?
+    /// The commit that was applied, at most 128 bytes.
+    public var commit: String = ""
+    /// Why the sync failed, at most 4,096 bytes. It is empty after a successful sync.
+    public var error: String = ""
+
+    public init(time: Instant? = nil, commit: String = "", error: String = "") {
+      self.time = time
+      self.commit = commit
+      self.error = error
+    }
+
+    public init() {}
+  }
+
+  /// What a team owns, and the shared hosts. Each list has at most 1,000 names.
+  public struct Reach: WireMessage {
+    /// The team's modules.
+    public var modules: [String] = []
+    /// The team's own queues.
+    public var queues: [String] = []
+    /// The team's own pools.
+    public var pools: [String] = []
+    /// The secrets that are limited to the team's modules.
+    public var secrets: [String] = []
+    /// The hosts that every team can use.
+    public var sharedHosts: [String] = []
+    /// The connected workers whose role names the team or one of its modules.
+    public var workers: [String] = []
+    /// The team's jobs.
+    public var jobs: [String] = []
+
+    public init(modules: [String] = [], queues: [String] = [], pools: [String] = [], secrets: [String] = [], sharedHosts: [String] = [], workers: [String] = [], jobs: [String] = []) {
+      self.modules = modules
+      self.queues = queues
+      self.pools = pools
+      self.secrets = secrets
+      self.sharedHosts = sharedHosts
+      self.workers = workers
+      self.jobs = jobs
+    }
+
+    public init() {}
+  }
+
+  /// The name of the team: at most 32 lower-case letters, digits, dashes and underscores. Required.
+  public var name: String = ""
+  /// Output only. The unique ID of the team.
+  public var id: String = ""
+  /// Output only. The version of the team, which increases with each update.
+  public var version: UInt64 = 0
+  /// A description of the team.
+  public var description: String = ""
+  /// The principals that have the operator role for the team. If the cluster has only one issuer,
+  /// `group:NAME` means that issuer's group.
+  public var operators: [String] = []
+  /// The principals that have the approver role for the team. If there are any, the team's operators
+  /// cannot approve its runs.
+  public var approvers: [String] = []
+  /// The principals that have the viewer role for the team.
+  public var viewers: [String] = []
+  /// The principals that may sync the team's job files, whose owner is `team/NAME`.
+  public var syncers: [String] = []
+  /// The hosts that are given to the team.
+  public var hosts: [String] = []
+  /// The queues outside the team that its jobs may use.
+  public var queues: [String] = []
+  /// The pools outside the team that its jobs may claim.
+  public var pools: [String] = []
+  /// Patterns of the events outside the team that its jobs may listen to.
+  public var listens: [String] = []
+  /// Patterns of the events outside the team that its jobs and hooks may emit.
+  public var emits: [String] = []
+  /// The secrets without `modules` that the team's jobs and hooks may use.
+  public var secrets: [String] = []
+  /// The jobs outside the team that its steps and handlers may start.
+  public var jobs: [String] = []
+  /// Output only. When the team was created.
+  public var createTime: Instant?
+  /// Output only. When the team was last changed.
+  public var updateTime: Instant?
+  /// Labels for finding the team in lists.
+  public var labels: [Label] = []
+  /// Output only. The principal that created the team.
+  public var creator: String = ""
+  /// Output only. The last sync of the team's job files.
+  public var lastSync: Team.Sync? {
+    get { lastSyncBox?.value }
+    set { lastSyncBox = newValue.map { Box($0) } }
+  }
+  private var lastSyncBox: Box<Team.Sync>?
+  /// Output only. What the team can use besides what it was given. Only GetTeam sets this field.
+  public var reach: Team.Reach? {
+    get { reachBox?.value }
+    set { reachBox = newValue.map { Box($0) } }
+  }
+  private var reachBox: Box<Team.Reach>?
+  /// Output only. Human-readable warnings about the team or the request.
+  public var warnings: [String] = []
+
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", operators: [String] = [], approvers: [String] = [], viewers: [String] = [], syncers: [String] = [], hosts: [String] = [], queues: [String] = [], pools: [String] = [], listens: [String] = [], emits: [String] = [], secrets: [String] = [], jobs: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", lastSync: Team.Sync? = nil, reach: Team.Reach? = nil, warnings: [String] = []) {
+    self.name = name
+    self.id = id
+    self.version = version
+    self.description = description
+    self.operators = operators
+    self.approvers = approvers
+    self.viewers = viewers
+    self.syncers = syncers
+    self.hosts = hosts
+    self.queues = queues
+    self.pools = pools
+    self.listens = listens
+    self.emits = emits
+    self.secrets = secrets
+    self.jobs = jobs
+    self.createTime = createTime
+    self.updateTime = updateTime
+    self.labels = labels
+    self.creator = creator
+    self.warnings = warnings
+    self.lastSyncBox = lastSync.map { Box($0) }
+    self.reachBox = reach.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+public struct CreateTeamRequest: WireMessage {
+  /// The team to create.
+  public var team: Team?
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(team: Team? = nil, validateOnly: Bool = false) {
+    self.team = team
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct GetTeamRequest: WireMessage {
+  /// The name or ID of the team.
+  public var team: String = ""
+
+  public init(team: String = "") {
+    self.team = team
+  }
+
+  public init() {}
+}
+
+public struct ListTeamsRequest: WireMessage {
+  /// The maximum number of results in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+  /// A filter expression in the style of AIP-160. An empty filter matches everything.
+  public var filter: String = ""
+  /// The sort order: `create_time desc` (the default) or `create_time asc`.
+  public var orderBy: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.filter = filter
+    self.orderBy = orderBy
+  }
+
+  public init() {}
+}
+
+public struct ListTeamsResponse: WireMessage {
+  /// The teams in this page.
+  public var teams: [Team] = []
+  /// The token for the next page. It is empty on the last page.
+  public var nextPageToken: String = ""
+
+  public init(teams: [Team] = [], nextPageToken: String = "") {
+    self.teams = teams
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct UpdateTeamRequest: WireMessage {
+  /// The new definition. Its `name` identifies the team.
+  public var team: Team?
+  /// The fields to update. An empty mask replaces the whole resource.
+  public var updateMask: [String] = []
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(team: Team? = nil, updateMask: [String] = [], expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.team = team
+    self.updateMask = updateMask
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct DeleteTeamRequest: WireMessage {
+  /// The name or ID of the team.
+  public var team: String = ""
+  /// If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+  public var expectedVersion: UInt64 = 0
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(team: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false) {
+    self.team = team
+    self.expectedVersion = expectedVersion
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct RecordSyncRequest: WireMessage {
+  /// The name of the team.
+  public var team: String = ""
+  /// How the sync ended.
+  public var sync: Team.Sync?
+
+  public init(team: String = "", sync: Team.Sync? = nil) {
+    self.team = team
+    self.sync = sync
   }
 
   public init() {}
@@ -1446,6 +1699,7 @@ extension Binding: @unsafe ProtobufCBacked {
       self.quota = try unsafe Reading.message(c.pointee.quota, "quota")
     }
     if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
+    if unsafe c.pointee.team.len > 0 { self.team = try unsafe Reading.text(c.pointee.team, "team") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -1486,6 +1740,9 @@ extension Binding: @unsafe ProtobufCBacked {
     if !owner.isEmpty {
       unsafe c.pointee.owner = Writing.bytes(owner)
     }
+    if !team.isEmpty {
+      unsafe c.pointee.team = Writing.bytes(team)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -1517,6 +1774,7 @@ extension Binding: @unsafe ProtobufCBacked {
     writer.field("queues", queues)
     writer.field("quota", quota)
     writer.field("owner", owner)
+    writer.field("team", team)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -2435,6 +2693,9 @@ extension Person: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.sign_in_time != nil { self.signInTime = try unsafe Reading.instant(c.pointee.sign_in_time, "sign_in_time") }
     self.locked = unsafe c.pointee.locked != 0
+    if unsafe c.pointee.n_left_behind > 0 {
+      self.leftBehind = try unsafe Reading.texts(c.pointee.n_left_behind, c.pointee.left_behind, "left_behind")
+    }
   }
 
   @inline(never)
@@ -2458,6 +2719,10 @@ extension Person: @unsafe ProtobufCBacked {
       unsafe c.pointee.sign_in_time = Writing.instant(signInTime)
     }
     unsafe c.pointee.locked = locked ? 1 : 0
+    if !leftBehind.isEmpty {
+      unsafe c.pointee.n_left_behind = leftBehind.count
+      unsafe c.pointee.left_behind = Writing.all(leftBehind)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2468,6 +2733,7 @@ extension Person: @unsafe ProtobufCBacked {
     writer.field("bindings", bindings)
     writer.field("signInTime", signInTime)
     writer.field("locked", locked)
+    writer.field("leftBehind", leftBehind)
     writer.endObject()
   }
 }
@@ -3505,6 +3771,659 @@ extension ListAuditEventsResponse: @unsafe ProtobufCBacked {
     writer.field("events", events)
     writer.field("nextPageToken", nextPageToken)
     writer.field("note", note)
+    writer.endObject()
+  }
+}
+
+extension Team: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Team
+  public static var typeName: String { "carillon.v1.Team" }
+  public static var rules: MessageRules { MessageRules(76) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__team()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    self.version = unsafe c.pointee.version
+    if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
+    if unsafe c.pointee.n_operators > 0 {
+      self.operators = try unsafe Reading.texts(c.pointee.n_operators, c.pointee.operators, "operators")
+    }
+    if unsafe c.pointee.n_approvers > 0 {
+      self.approvers = try unsafe Reading.texts(c.pointee.n_approvers, c.pointee.approvers, "approvers")
+    }
+    if unsafe c.pointee.n_viewers > 0 {
+      self.viewers = try unsafe Reading.texts(c.pointee.n_viewers, c.pointee.viewers, "viewers")
+    }
+    if unsafe c.pointee.n_syncers > 0 {
+      self.syncers = try unsafe Reading.texts(c.pointee.n_syncers, c.pointee.syncers, "syncers")
+    }
+    if unsafe c.pointee.n_hosts > 0 {
+      self.hosts = try unsafe Reading.texts(c.pointee.n_hosts, c.pointee.hosts, "hosts")
+    }
+    if unsafe c.pointee.n_queues > 0 {
+      self.queues = try unsafe Reading.texts(c.pointee.n_queues, c.pointee.queues, "queues")
+    }
+    if unsafe c.pointee.n_pools > 0 {
+      self.pools = try unsafe Reading.texts(c.pointee.n_pools, c.pointee.pools, "pools")
+    }
+    if unsafe c.pointee.n_listens > 0 {
+      self.listens = try unsafe Reading.texts(c.pointee.n_listens, c.pointee.listens, "listens")
+    }
+    if unsafe c.pointee.n_emits > 0 {
+      self.emits = try unsafe Reading.texts(c.pointee.n_emits, c.pointee.emits, "emits")
+    }
+    if unsafe c.pointee.n_secrets > 0 {
+      self.secrets = try unsafe Reading.texts(c.pointee.n_secrets, c.pointee.secrets, "secrets")
+    }
+    if unsafe c.pointee.n_jobs > 0 {
+      self.jobs = try unsafe Reading.texts(c.pointee.n_jobs, c.pointee.jobs, "jobs")
+    }
+    if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
+    if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
+    if unsafe c.pointee.n_labels > 0 {
+      self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
+    if unsafe c.pointee.last_sync != nil {
+      self.lastSync = try unsafe Reading.message(c.pointee.last_sync, "last_sync")
+    }
+    if unsafe c.pointee.reach != nil {
+      self.reach = try unsafe Reading.message(c.pointee.reach, "reach")
+    }
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__team__init(c)
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    unsafe c.pointee.version = version
+    if !description.isEmpty {
+      unsafe c.pointee.description = Writing.bytes(description)
+    }
+    if !operators.isEmpty {
+      unsafe c.pointee.n_operators = operators.count
+      unsafe c.pointee.operators = Writing.all(operators)
+    }
+    if !approvers.isEmpty {
+      unsafe c.pointee.n_approvers = approvers.count
+      unsafe c.pointee.approvers = Writing.all(approvers)
+    }
+    if !viewers.isEmpty {
+      unsafe c.pointee.n_viewers = viewers.count
+      unsafe c.pointee.viewers = Writing.all(viewers)
+    }
+    if !syncers.isEmpty {
+      unsafe c.pointee.n_syncers = syncers.count
+      unsafe c.pointee.syncers = Writing.all(syncers)
+    }
+    if !hosts.isEmpty {
+      unsafe c.pointee.n_hosts = hosts.count
+      unsafe c.pointee.hosts = Writing.all(hosts)
+    }
+    if !queues.isEmpty {
+      unsafe c.pointee.n_queues = queues.count
+      unsafe c.pointee.queues = Writing.all(queues)
+    }
+    if !pools.isEmpty {
+      unsafe c.pointee.n_pools = pools.count
+      unsafe c.pointee.pools = Writing.all(pools)
+    }
+    if !listens.isEmpty {
+      unsafe c.pointee.n_listens = listens.count
+      unsafe c.pointee.listens = Writing.all(listens)
+    }
+    if !emits.isEmpty {
+      unsafe c.pointee.n_emits = emits.count
+      unsafe c.pointee.emits = Writing.all(emits)
+    }
+    if !secrets.isEmpty {
+      unsafe c.pointee.n_secrets = secrets.count
+      unsafe c.pointee.secrets = Writing.all(secrets)
+    }
+    if !jobs.isEmpty {
+      unsafe c.pointee.n_jobs = jobs.count
+      unsafe c.pointee.jobs = Writing.all(jobs)
+    }
+    if let createTime {
+      unsafe c.pointee.create_time = Writing.instant(createTime)
+    }
+    if let updateTime {
+      unsafe c.pointee.update_time = Writing.instant(updateTime)
+    }
+    if !labels.isEmpty {
+      unsafe c.pointee.n_labels = labels.count
+      unsafe c.pointee.labels = Writing.labels(labels, Carillon__V1__Team__LabelsEntry.self) { entry, key, value in
+        unsafe carillon__v1__team__labels_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !creator.isEmpty {
+      unsafe c.pointee.creator = Writing.bytes(creator)
+    }
+    if let lastSync {
+      unsafe c.pointee.last_sync = Writing.message(lastSync)
+    }
+    if let reach {
+      unsafe c.pointee.reach = Writing.message(reach)
+    }
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("id", id)
+    writer.field("version", version)
+    writer.field("description", description)
+    writer.field("operators", operators)
+    writer.field("approvers", approvers)
+    writer.field("viewers", viewers)
+    writer.field("syncers", syncers)
+    writer.field("hosts", hosts)
+    writer.field("queues", queues)
+    writer.field("pools", pools)
+    writer.field("listens", listens)
+    writer.field("emits", emits)
+    writer.field("secrets", secrets)
+    writer.field("jobs", jobs)
+    writer.field("createTime", createTime)
+    writer.field("updateTime", updateTime)
+    writer.field("labels", labels: labels)
+    writer.field("creator", creator)
+    writer.field("lastSync", lastSync)
+    writer.field("reach", reach)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
+extension Team.Sync: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Team__Sync
+  public static var typeName: String { "carillon.v1.Team.Sync" }
+  public static var rules: MessageRules { MessageRules(77) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__team__sync()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
+    if unsafe c.pointee.commit.len > 0 { self.commit = try unsafe Reading.text(c.pointee.commit, "commit") }
+    if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__team__sync__init(c)
+    if let time {
+      unsafe c.pointee.time = Writing.instant(time)
+    }
+    if !commit.isEmpty {
+      unsafe c.pointee.commit = Writing.bytes(commit)
+    }
+    if !error.isEmpty {
+      unsafe c.pointee.error = Writing.bytes(error)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("time", time)
+    writer.field("commit", commit)
+    writer.field("error", error)
+    writer.endObject()
+  }
+}
+
+extension Team.Reach: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__Team__Reach
+  public static var typeName: String { "carillon.v1.Team.Reach" }
+  public static var rules: MessageRules { MessageRules(78) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__team__reach()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_modules > 0 {
+      self.modules = try unsafe Reading.texts(c.pointee.n_modules, c.pointee.modules, "modules")
+    }
+    if unsafe c.pointee.n_queues > 0 {
+      self.queues = try unsafe Reading.texts(c.pointee.n_queues, c.pointee.queues, "queues")
+    }
+    if unsafe c.pointee.n_pools > 0 {
+      self.pools = try unsafe Reading.texts(c.pointee.n_pools, c.pointee.pools, "pools")
+    }
+    if unsafe c.pointee.n_secrets > 0 {
+      self.secrets = try unsafe Reading.texts(c.pointee.n_secrets, c.pointee.secrets, "secrets")
+    }
+    if unsafe c.pointee.n_shared_hosts > 0 {
+      self.sharedHosts = try unsafe Reading.texts(c.pointee.n_shared_hosts, c.pointee.shared_hosts, "shared_hosts")
+    }
+    if unsafe c.pointee.n_workers > 0 {
+      self.workers = try unsafe Reading.texts(c.pointee.n_workers, c.pointee.workers, "workers")
+    }
+    if unsafe c.pointee.n_jobs > 0 {
+      self.jobs = try unsafe Reading.texts(c.pointee.n_jobs, c.pointee.jobs, "jobs")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__team__reach__init(c)
+    if !modules.isEmpty {
+      unsafe c.pointee.n_modules = modules.count
+      unsafe c.pointee.modules = Writing.all(modules)
+    }
+    if !queues.isEmpty {
+      unsafe c.pointee.n_queues = queues.count
+      unsafe c.pointee.queues = Writing.all(queues)
+    }
+    if !pools.isEmpty {
+      unsafe c.pointee.n_pools = pools.count
+      unsafe c.pointee.pools = Writing.all(pools)
+    }
+    if !secrets.isEmpty {
+      unsafe c.pointee.n_secrets = secrets.count
+      unsafe c.pointee.secrets = Writing.all(secrets)
+    }
+    if !sharedHosts.isEmpty {
+      unsafe c.pointee.n_shared_hosts = sharedHosts.count
+      unsafe c.pointee.shared_hosts = Writing.all(sharedHosts)
+    }
+    if !workers.isEmpty {
+      unsafe c.pointee.n_workers = workers.count
+      unsafe c.pointee.workers = Writing.all(workers)
+    }
+    if !jobs.isEmpty {
+      unsafe c.pointee.n_jobs = jobs.count
+      unsafe c.pointee.jobs = Writing.all(jobs)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("modules", modules)
+    writer.field("queues", queues)
+    writer.field("pools", pools)
+    writer.field("secrets", secrets)
+    writer.field("sharedHosts", sharedHosts)
+    writer.field("workers", workers)
+    writer.field("jobs", jobs)
+    writer.endObject()
+  }
+}
+
+extension CreateTeamRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__CreateTeamRequest
+  public static var typeName: String { "carillon.v1.CreateTeamRequest" }
+  public static var rules: MessageRules { MessageRules(79) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__create_team_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.team != nil {
+      self.team = try unsafe Reading.message(c.pointee.team, "team")
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__create_team_request__init(c)
+    if let team {
+      unsafe c.pointee.team = Writing.message(team)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("team", team)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension GetTeamRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__GetTeamRequest
+  public static var typeName: String { "carillon.v1.GetTeamRequest" }
+  public static var rules: MessageRules { MessageRules(80) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_team_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.team.len > 0 { self.team = try unsafe Reading.text(c.pointee.team, "team") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_team_request__init(c)
+    if !team.isEmpty {
+      unsafe c.pointee.team = Writing.bytes(team)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("team", team)
+    writer.endObject()
+  }
+}
+
+extension ListTeamsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListTeamsRequest
+  public static var typeName: String { "carillon.v1.ListTeamsRequest" }
+  public static var rules: MessageRules { MessageRules(81) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_teams_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+    if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_teams_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+    if !orderBy.isEmpty {
+      unsafe c.pointee.order_by = Writing.bytes(orderBy)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.endObject()
+  }
+}
+
+extension ListTeamsResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ListTeamsResponse
+  public static var typeName: String { "carillon.v1.ListTeamsResponse" }
+  public static var rules: MessageRules { MessageRules(82) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_teams_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_teams > 0 {
+      self.teams = try unsafe Reading.messages(c.pointee.n_teams, c.pointee.teams, "teams")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_teams_response__init(c)
+    if !teams.isEmpty {
+      unsafe c.pointee.n_teams = teams.count
+      unsafe c.pointee.teams = Writing.messages(teams)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("teams", teams)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension UpdateTeamRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__UpdateTeamRequest
+  public static var typeName: String { "carillon.v1.UpdateTeamRequest" }
+  public static var rules: MessageRules { MessageRules(83) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__update_team_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.team != nil {
+      self.team = try unsafe Reading.message(c.pointee.team, "team")
+    }
+    if unsafe c.pointee.update_mask != nil { self.updateMask = try unsafe Reading.mask(c.pointee.update_mask, "update_mask") }
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__update_team_request__init(c)
+    if let team {
+      unsafe c.pointee.team = Writing.message(team)
+    }
+    if !updateMask.isEmpty {
+      unsafe c.pointee.update_mask = Writing.mask(updateMask)
+    }
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("team", team)
+    writer.field("updateMask", mask: updateMask)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension DeleteTeamRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__DeleteTeamRequest
+  public static var typeName: String { "carillon.v1.DeleteTeamRequest" }
+  public static var rules: MessageRules { MessageRules(84) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__delete_team_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.team.len > 0 { self.team = try unsafe Reading.text(c.pointee.team, "team") }
+    self.expectedVersion = unsafe c.pointee.expected_version
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__delete_team_request__init(c)
+    if !team.isEmpty {
+      unsafe c.pointee.team = Writing.bytes(team)
+    }
+    unsafe c.pointee.expected_version = expectedVersion
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("team", team)
+    writer.field("expectedVersion", expectedVersion)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension RecordSyncRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RecordSyncRequest
+  public static var typeName: String { "carillon.v1.RecordSyncRequest" }
+  public static var rules: MessageRules { MessageRules(85) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__record_sync_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.team.len > 0 { self.team = try unsafe Reading.text(c.pointee.team, "team") }
+    if unsafe c.pointee.sync != nil {
+      self.sync = try unsafe Reading.message(c.pointee.sync, "sync")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__record_sync_request__init(c)
+    if !team.isEmpty {
+      unsafe c.pointee.team = Writing.bytes(team)
+    }
+    if let sync {
+      unsafe c.pointee.sync = Writing.message(sync)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("team", team)
+    writer.field("sync", sync)
     writer.endObject()
   }
 }

@@ -186,8 +186,10 @@ public struct Host: WireMessage {
   /// The other names of the same machine, at most 100. They share its maintenance. Only GetHost and
   /// PreviewDrain set this field.
   public var aliases: [String] = []
+  /// The teams that can use the host. It is absent if none can.
+  public var owners: HostOwners?
 
-  public init(name: String = "", state: Host.State = .unspecified, awayTime: Instant? = nil, awayReason: Host.AwayReason = .unspecified, workers: [String] = [], capacity: UInt32 = 0, running: UInt32 = 0, softwareVersion: String = "", bootTime: Instant? = nil, expireTime: Instant? = nil, jobs: [String] = [], maintenance: Pause? = nil, drained: Bool = false, work: [Host.Work] = [], createTime: Instant? = nil, labels: [Label] = [], connection: HostConnection? = nil, connectionTest: ConnectionTest? = nil, definition: AddHostRequest? = nil, aliases: [String] = []) {
+  public init(name: String = "", state: Host.State = .unspecified, awayTime: Instant? = nil, awayReason: Host.AwayReason = .unspecified, workers: [String] = [], capacity: UInt32 = 0, running: UInt32 = 0, softwareVersion: String = "", bootTime: Instant? = nil, expireTime: Instant? = nil, jobs: [String] = [], maintenance: Pause? = nil, drained: Bool = false, work: [Host.Work] = [], createTime: Instant? = nil, labels: [Label] = [], connection: HostConnection? = nil, connectionTest: ConnectionTest? = nil, definition: AddHostRequest? = nil, aliases: [String] = [], owners: HostOwners? = nil) {
     self.name = name
     self.state = state
     self.awayTime = awayTime
@@ -204,10 +206,55 @@ public struct Host: WireMessage {
     self.createTime = createTime
     self.labels = labels
     self.aliases = aliases
+    self.owners = owners
     self.maintenanceBox = maintenance.map { Box($0) }
     self.connectionBox = connection.map { Box($0) }
     self.connectionTestBox = connectionTest.map { Box($0) }
     self.definitionBox = definition.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+/// The teams whose jobs may run on a host. Jobs that only the cluster's operators can change may run on
+/// every host.
+public struct HostOwners: WireMessage {
+  /// The teams to which the host is given, at most 64.
+  public var teams: [String] = []
+  /// If true, every team can use the host. It cannot be combined with `teams`.
+  public var shared: Bool = false
+
+  public init(teams: [String] = [], shared: Bool = false) {
+    self.teams = teams
+    self.shared = shared
+  }
+
+  public init() {}
+}
+
+public struct AssignHostRequest: WireMessage {
+  /// The name of the host. Required.
+  public var host: String = ""
+  /// The new owners. If it is absent or empty, no team can use the host.
+  public var owners: HostOwners?
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(host: String = "", owners: HostOwners? = nil, validateOnly: Bool = false) {
+    self.host = host
+    self.owners = owners
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct AssignHostResponse: WireMessage {
+  /// Human-readable warnings, such as the jobs that lose their last host.
+  public var warnings: [String] = []
+
+  public init(warnings: [String] = []) {
+    self.warnings = warnings
   }
 
   public init() {}
@@ -274,13 +321,16 @@ public struct AddHostRequest: WireMessage {
   public var replace: Bool = false
   /// If true, the request is checked but nothing is changed or tested.
   public var validateOnly: Bool = false
+  /// The teams that can use the host, as in AssignHost. If it is absent, they are unchanged.
+  public var owners: HostOwners?
 
-  public init(host: String = "", labels: [Label] = [], connection: HostConnection? = nil, replace: Bool = false, validateOnly: Bool = false) {
+  public init(host: String = "", labels: [Label] = [], connection: HostConnection? = nil, replace: Bool = false, validateOnly: Bool = false, owners: HostOwners? = nil) {
     self.host = host
     self.labels = labels
     self.connection = connection
     self.replace = replace
     self.validateOnly = validateOnly
+    self.owners = owners
   }
 
   public init() {}
@@ -450,7 +500,7 @@ public struct ForgetHostResponse: WireMessage {
 extension Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host
   public static var typeName: String { "carillon.v1.Host" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host()
   }
@@ -505,6 +555,9 @@ extension Host: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.n_aliases > 0 {
       self.aliases = try unsafe Reading.texts(c.pointee.n_aliases, c.pointee.aliases, "aliases")
+    }
+    if unsafe c.pointee.owners != nil {
+      self.owners = try unsafe Reading.message(c.pointee.owners, "owners")
     }
   }
 
@@ -570,6 +623,9 @@ extension Host: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_aliases = aliases.count
       unsafe c.pointee.aliases = Writing.all(aliases)
     }
+    if let owners {
+      unsafe c.pointee.owners = Writing.message(owners)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -594,6 +650,7 @@ extension Host: @unsafe ProtobufCBacked {
     writer.field("connectionTest", connectionTest)
     writer.field("definition", definition)
     writer.field("aliases", aliases)
+    writer.field("owners", owners)
     writer.endObject()
   }
 }
@@ -601,7 +658,7 @@ extension Host: @unsafe ProtobufCBacked {
 extension Host.Work: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Host__Work
   public static var typeName: String { "carillon.v1.Host.Work" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host__work()
   }
@@ -657,10 +714,146 @@ extension Host.Work: @unsafe ProtobufCBacked {
   }
 }
 
+extension HostOwners: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__HostOwners
+  public static var typeName: String { "carillon.v1.HostOwners" }
+  public static var rules: MessageRules { MessageRules(347) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__host_owners()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_teams > 0 {
+      self.teams = try unsafe Reading.texts(c.pointee.n_teams, c.pointee.teams, "teams")
+    }
+    self.shared = unsafe c.pointee.shared != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__host_owners__init(c)
+    if !teams.isEmpty {
+      unsafe c.pointee.n_teams = teams.count
+      unsafe c.pointee.teams = Writing.all(teams)
+    }
+    unsafe c.pointee.shared = shared ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("teams", teams)
+    writer.field("shared", shared)
+    writer.endObject()
+  }
+}
+
+extension AssignHostRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__AssignHostRequest
+  public static var typeName: String { "carillon.v1.AssignHostRequest" }
+  public static var rules: MessageRules { MessageRules(348) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__assign_host_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    if unsafe c.pointee.owners != nil {
+      self.owners = try unsafe Reading.message(c.pointee.owners, "owners")
+    }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__assign_host_request__init(c)
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    if let owners {
+      unsafe c.pointee.owners = Writing.message(owners)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("host", host)
+    writer.field("owners", owners)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension AssignHostResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__AssignHostResponse
+  public static var typeName: String { "carillon.v1.AssignHostResponse" }
+  public static var rules: MessageRules { MessageRules(349) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__assign_host_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__assign_host_response__init(c)
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
 extension HostConnection: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HostConnection
   public static var typeName: String { "carillon.v1.HostConnection" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__host_connection()
   }
@@ -729,7 +922,7 @@ extension HostConnection: @unsafe ProtobufCBacked {
 extension ConnectionTest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConnectionTest
   public static var typeName: String { "carillon.v1.ConnectionTest" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__connection_test()
   }
@@ -783,7 +976,7 @@ extension ConnectionTest: @unsafe ProtobufCBacked {
 extension AddHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostRequest
   public static var typeName: String { "carillon.v1.AddHostRequest" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_request()
   }
@@ -810,6 +1003,9 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
     }
     self.replace = unsafe c.pointee.replace != 0
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    if unsafe c.pointee.owners != nil {
+      self.owners = try unsafe Reading.message(c.pointee.owners, "owners")
+    }
   }
 
   @inline(never)
@@ -831,6 +1027,9 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.replace = replace ? 1 : 0
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    if let owners {
+      unsafe c.pointee.owners = Writing.message(owners)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -840,6 +1039,7 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
     writer.field("connection", connection)
     writer.field("replace", replace)
     writer.field("validateOnly", validateOnly)
+    writer.field("owners", owners)
     writer.endObject()
   }
 }
@@ -847,7 +1047,7 @@ extension AddHostRequest: @unsafe ProtobufCBacked {
 extension AddHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__AddHostResponse
   public static var typeName: String { "carillon.v1.AddHostResponse" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_host_response()
   }
@@ -894,7 +1094,7 @@ extension AddHostResponse: @unsafe ProtobufCBacked {
 extension ListHostsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsRequest
   public static var typeName: String { "carillon.v1.ListHostsRequest" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_request()
   }
@@ -941,7 +1141,7 @@ extension ListHostsRequest: @unsafe ProtobufCBacked {
 extension ListHostsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListHostsResponse
   public static var typeName: String { "carillon.v1.ListHostsResponse" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_hosts_response()
   }
@@ -1003,7 +1203,7 @@ extension ListHostsResponse: @unsafe ProtobufCBacked {
 extension GetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetHostRequest
   public static var typeName: String { "carillon.v1.GetHostRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_host_request()
   }
@@ -1042,7 +1242,7 @@ extension GetHostRequest: @unsafe ProtobufCBacked {
 extension DrainHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DrainHostRequest
   public static var typeName: String { "carillon.v1.DrainHostRequest" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_host_request()
   }
@@ -1097,7 +1297,7 @@ extension DrainHostRequest: @unsafe ProtobufCBacked {
 extension ResumeHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeHostRequest
   public static var typeName: String { "carillon.v1.ResumeHostRequest" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_host_request()
   }
@@ -1136,7 +1336,7 @@ extension ResumeHostRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainRequest
   public static var typeName: String { "carillon.v1.PreviewDrainRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_request()
   }
@@ -1180,7 +1380,7 @@ extension PreviewDrainRequest: @unsafe ProtobufCBacked {
 extension PreviewDrainResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewDrainResponse
   public static var typeName: String { "carillon.v1.PreviewDrainResponse" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_drain_response()
   }
@@ -1242,7 +1442,7 @@ extension PreviewDrainResponse: @unsafe ProtobufCBacked {
 extension ForgetHostRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostRequest
   public static var typeName: String { "carillon.v1.ForgetHostRequest" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_request()
   }
@@ -1281,7 +1481,7 @@ extension ForgetHostRequest: @unsafe ProtobufCBacked {
 extension ForgetHostResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForgetHostResponse
   public static var typeName: String { "carillon.v1.ForgetHostResponse" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forget_host_response()
   }

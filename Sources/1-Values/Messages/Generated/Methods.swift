@@ -204,8 +204,46 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetDisplayNamesRequest", response: "carillon.v1.DisplayNames", routes: [HTTPRoute(.get, "/api/v1/access:displayNames", body: "")],
       since: nil, requestRules: MessageRules(59), responseRules: MessageRules(60))
+    /// Creates a team with its module, its queue and its members' roles. If the module exists, the team is
+    /// given the queues, pools, events, secrets and jobs that the module's jobs already use.
+    public static let createTeam = Method(
+      path: "/carillon.v1.AccessService/CreateTeam", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.CreateTeamRequest", response: "carillon.v1.Team", routes: [HTTPRoute(.post, "/api/v1/teams", body: "team")],
+      since: 12, requestRules: MessageRules(79), responseRules: MessageRules(76))
+    /// Returns a team, with everything that its jobs can use.
+    public static let getTeam = Method(
+      path: "/carillon.v1.AccessService/GetTeam", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.GetTeamRequest", response: "carillon.v1.Team", routes: [HTTPRoute(.get, "/api/v1/teams/{team}", body: "")],
+      since: nil, requestRules: MessageRules(80), responseRules: MessageRules(76))
+    /// Lists the teams that the caller may see.
+    public static let listTeams = Method(
+      path: "/carillon.v1.AccessService/ListTeams", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListTeamsRequest", response: "carillon.v1.ListTeamsResponse", routes: [HTTPRoute(.get, "/api/v1/teams", body: "")],
+      since: nil, requestRules: MessageRules(81), responseRules: MessageRules(82))
+    /// Changes a team's members, or what it has been given.
+    public static let updateTeam = Method(
+      path: "/carillon.v1.AccessService/UpdateTeam", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.UpdateTeamRequest", response: "carillon.v1.Team", routes: [HTTPRoute(.put, "/api/v1/teams/{team.name}", body: "team"), HTTPRoute(.patch, "/api/v1/teams/{team.name}", body: "team")],
+      since: 12, requestRules: MessageRules(83), responseRules: MessageRules(76))
+    /// Deletes a team that has no jobs, together with its bindings. Its hosts no longer belong to it.
+    public static let deleteTeam = Method(
+      path: "/carillon.v1.AccessService/DeleteTeam", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.DeleteTeamRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/teams/{team}", body: "")],
+      since: 12, requestRules: MessageRules(84), responseRules: MessageRules(0))
+    /// Records how the sync of a team's job files ended, so that the team can read its errors. The team's
+    /// syncers may call it too.
+    public static let recordSync = Method(
+      path: "/carillon.v1.AccessService/RecordSync", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.RecordSyncRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/teams/{team}:recordSync", body: "*")],
+      since: 12, requestRules: MessageRules(85), responseRules: MessageRules(0))
 
-    public static let all: [Method] = [createToken, listTokens, rotateToken, revokeToken, createBinding, listBindings, deleteBinding, whoAmI, signIn, signOut, listAuditEvents, enableAccess, disableAccess, checkAccess, getAccessReport, createIssuer, getIssuer, listIssuers, updateIssuer, deleteIssuer, getSignInOptions, exchangeToken, setLockOut, listPeople, getDisplayNames]
+    public static let all: [Method] = [createToken, listTokens, rotateToken, revokeToken, createBinding, listBindings, deleteBinding, whoAmI, signIn, signOut, listAuditEvents, enableAccess, disableAccess, checkAccess, getAccessReport, createIssuer, getIssuer, listIssuers, updateIssuer, deleteIssuer, getSignInOptions, exchangeToken, setLockOut, listPeople, getDisplayNames, createTeam, getTeam, listTeams, updateTeam, deleteTeam, recordSync]
   }
 
   /// `carillon.v1.OperationService`
@@ -217,26 +255,26 @@ public enum Methods {
       path: "/carillon.v1.OperationService/GetOperation", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.get, "/api/v1/operations/{operation}", body: "")],
-      since: nil, requestRules: MessageRules(78), responseRules: MessageRules(76))
+      since: nil, requestRules: MessageRules(88), responseRules: MessageRules(86))
     /// Lists the running operations and the last 1,000 that have ended.
     public static let listOperations = Method(
       path: "/carillon.v1.OperationService/ListOperations", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListOperationsRequest", response: "carillon.v1.ListOperationsResponse", routes: [HTTPRoute(.get, "/api/v1/operations", body: "")],
-      since: nil, requestRules: MessageRules(79), responseRules: MessageRules(80))
+      since: nil, requestRules: MessageRules(89), responseRules: MessageRules(90))
     /// Stops an operation. The work that it has already done is not undone.
     public static let cancelOperation = Method(
       path: "/carillon.v1.OperationService/CancelOperation", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/operations/{operation}:cancel", body: "*")],
-      since: 6, requestRules: MessageRules(81), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(91), responseRules: MessageRules(86))
     /// Waits until an operation has ended, and returns it. At the call's deadline, it returns the
     /// operation in its current state.
     public static let waitOperation = Method(
       path: "/carillon.v1.OperationService/WaitOperation", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.WaitOperationRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.get, "/api/v1/operations/{operation}:wait", body: "")],
-      since: nil, requestRules: MessageRules(82), responseRules: MessageRules(76))
+      since: nil, requestRules: MessageRules(92), responseRules: MessageRules(86))
 
     public static let all: [Method] = [getOperation, listOperations, cancelOperation, waitOperation]
   }
@@ -250,133 +288,133 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/Enqueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueRequest", response: "carillon.v1.EnqueueResponse", routes: [HTTPRoute(.post, "/api/v1/executions", body: "*")],
-      since: 1, requestRules: MessageRules(91), responseRules: MessageRules(92))
+      since: 1, requestRules: MessageRules(101), responseRules: MessageRules(102))
     /// Creates up to 10,000 executions. Either all of them are accepted, or none.
     public static let enqueueBatch = Method(
       path: "/carillon.v1.ExecutionService/EnqueueBatch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnqueueBatchRequest", response: "carillon.v1.EnqueueBatchResponse", routes: [HTTPRoute(.post, "/api/v1/executions:batch", body: "*")],
-      since: 1, requestRules: MessageRules(93), responseRules: MessageRules(94))
+      since: 1, requestRules: MessageRules(103), responseRules: MessageRules(104))
     /// Returns an execution.
     public static let getExecution = Method(
       path: "/carillon.v1.ExecutionService/GetExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}", body: "")],
-      since: nil, requestRules: MessageRules(95), responseRules: MessageRules(83))
+      since: nil, requestRules: MessageRules(105), responseRules: MessageRules(93))
     /// Lists executions.
     public static let listExecutions = Method(
       path: "/carillon.v1.ExecutionService/ListExecutions", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListExecutionsRequest", response: "carillon.v1.ListExecutionsResponse", routes: [HTTPRoute(.get, "/api/v1/executions", body: ""), HTTPRoute(.get, "/api/v1/jobs/{job}/executions", body: "")],
-      since: nil, requestRules: MessageRules(96), responseRules: MessageRules(97))
+      since: nil, requestRules: MessageRules(106), responseRules: MessageRules(107))
     /// Waits until an execution has ended, and returns it. At the call's deadline, it returns the
     /// execution in its current state.
     public static let awaitExecution = Method(
       path: "/carillon.v1.ExecutionService/AwaitExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AwaitExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}:await", body: "")],
-      since: nil, requestRules: MessageRules(98), responseRules: MessageRules(83))
+      since: nil, requestRules: MessageRules(108), responseRules: MessageRules(93))
     /// Cancels an execution. A waiting execution ends immediately. A running one receives SIGTERM, and
     /// SIGKILL after its grace period. A flow with cleanup steps ends when they have ended.
     public static let cancelExecution = Method(
       path: "/carillon.v1.ExecutionService/CancelExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:cancel", body: "*")],
-      since: 1, requestRules: MessageRules(99), responseRules: MessageRules(83))
+      since: 1, requestRules: MessageRules(109), responseRules: MessageRules(93))
     /// Ends the running attempt as LOST without waiting for its worker, and invalidates its lease. The
     /// process may still be running. The execution then continues as it would after any lost attempt.
     public static let abandonExecution = Method(
       path: "/carillon.v1.ExecutionService/AbandonExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AbandonExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:abandon", body: "*")],
-      since: 10, requestRules: MessageRules(100), responseRules: MessageRules(83))
+      since: 10, requestRules: MessageRules(110), responseRules: MessageRules(93))
     /// Deletes an execution that has ended, and those of its ended parts that the caller may delete.
     public static let deleteExecution = Method(
       path: "/carillon.v1.ExecutionService/DeleteExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteExecutionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/executions/{execution}", body: "")],
-      since: 1, requestRules: MessageRules(101), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(111), responseRules: MessageRules(0))
     /// Runs ended executions again, as new executions. With a filter, the work is done by an operation.
     public static let requeueExecutions = Method(
       path: "/carillon.v1.ExecutionService/RequeueExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueExecutionsRequest", response: "carillon.v1.RequeueExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/executions:requeue", body: "*")],
-      since: 1, requestRules: MessageRules(102), responseRules: MessageRules(105))
+      since: 1, requestRules: MessageRules(112), responseRules: MessageRules(115))
     /// Starts an operation that removes executions from the list of dead letters. The executions remain
     /// until retention deletes them.
     public static let discardExecutions = Method(
       path: "/carillon.v1.ExecutionService/DiscardExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:discard", body: "*")],
-      since: 6, requestRules: MessageRules(107), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(117), responseRules: MessageRules(86))
     /// Starts an operation that cancels the selected executions.
     public static let cancelExecutions = Method(
       path: "/carillon.v1.ExecutionService/CancelExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/executions:cancel", body: "*")],
-      since: 6, requestRules: MessageRules(108), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(118), responseRules: MessageRules(86))
     /// Returns the log lines of an attempt.
     public static let listLogs = Method(
       path: "/carillon.v1.ExecutionService/ListLogs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListLogsRequest", response: "carillon.v1.ListLogsResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/logs", body: "")],
-      since: nil, requestRules: MessageRules(110), responseRules: MessageRules(111))
+      since: nil, requestRules: MessageRules(120), responseRules: MessageRules(121))
     /// Streams an execution's state changes, progress and log lines. The stream can resume from a position
     /// without a gap.
     public static let followExecution = Method(
       path: "/carillon.v1.ExecutionService/FollowExecution", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.FollowExecutionRequest", response: "carillon.v1.FollowExecutionResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}:follow", body: "")],
-      since: nil, requestRules: MessageRules(112), responseRules: MessageRules(113))
+      since: nil, requestRules: MessageRules(122), responseRules: MessageRules(123))
     /// Returns the number of executions that ended in each minute of the last 24 hours, by outcome.
     public static let listOutcomes = Method(
       path: "/carillon.v1.ExecutionService/ListOutcomes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListOutcomesRequest", response: "carillon.v1.ListOutcomesResponse", routes: [HTTPRoute(.get, "/api/v1/outcomes", body: "")],
-      since: nil, requestRules: MessageRules(114), responseRules: MessageRules(115))
+      since: nil, requestRules: MessageRules(124), responseRules: MessageRules(125))
     /// Returns the tree of steps, hosts and children below an execution.
     public static let getFlow = Method(
       path: "/carillon.v1.ExecutionService/GetFlow", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetFlowRequest", response: "carillon.v1.GetFlowResponse", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/flow", body: "")],
-      since: nil, requestRules: MessageRules(117), responseRules: MessageRules(119))
+      since: nil, requestRules: MessageRules(127), responseRules: MessageRules(129))
     /// Approves an execution that is waiting for approval.
     public static let approveExecution = Method(
       path: "/carillon.v1.ExecutionService/ApproveExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApproveExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:approve", body: "*")],
-      since: 9, requestRules: MessageRules(120), responseRules: MessageRules(83))
+      since: 9, requestRules: MessageRules(130), responseRules: MessageRules(93))
     /// Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason
     /// REFUSED.
     public static let refuseExecution = Method(
       path: "/carillon.v1.ExecutionService/RefuseExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RefuseExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:refuse", body: "*")],
-      since: 9, requestRules: MessageRules(121), responseRules: MessageRules(83))
+      since: 9, requestRules: MessageRules(131), responseRules: MessageRules(93))
     /// Returns what a live execution will run and where, which is what an approval covers.
     public static let getRunPlan = Method(
       path: "/carillon.v1.ExecutionService/GetRunPlan", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetRunPlanRequest", response: "carillon.v1.RunPlan", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/plan", body: "")],
-      since: nil, requestRules: MessageRules(122), responseRules: MessageRules(124))
+      since: nil, requestRules: MessageRules(132), responseRules: MessageRules(134))
     /// Returns what a request would run and where, without creating anything.
     public static let previewRun = Method(
       path: "/carillon.v1.ExecutionService/PreviewRun", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PreviewRunRequest", response: "carillon.v1.RunPlan", routes: [HTTPRoute(.post, "/api/v1/executions:preview", body: "*")],
-      since: nil, requestRules: MessageRules(123), responseRules: MessageRules(124))
+      since: nil, requestRules: MessageRules(133), responseRules: MessageRules(134))
     /// Runs a one-off command without a job of its own. It requires the right to create command jobs.
     public static let runCommand = Method(
       path: "/carillon.v1.ExecutionService/RunCommand", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RunCommandRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions:runCommand", body: "*")],
-      since: 10, requestRules: MessageRules(127), responseRules: MessageRules(83))
+      since: 10, requestRules: MessageRules(137), responseRules: MessageRules(93))
     /// Returns what changed between the last success of an execution's job and the execution.
     public static let getExecutionChanges = Method(
       path: "/carillon.v1.ExecutionService/GetExecutionChanges", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetExecutionChangesRequest", response: "carillon.v1.ExecutionChanges", routes: [HTTPRoute(.get, "/api/v1/executions/{execution}/changes", body: "")],
-      since: nil, requestRules: MessageRules(128), responseRules: MessageRules(129))
+      since: nil, requestRules: MessageRules(138), responseRules: MessageRules(139))
 
     public static let all: [Method] = [enqueue, enqueueBatch, getExecution, listExecutions, awaitExecution, cancelExecution, abandonExecution, deleteExecution, requeueExecutions, discardExecutions, cancelExecutions, listLogs, followExecution, listOutcomes, getFlow, approveExecution, refuseExecution, getRunPlan, previewRun, runCommand, getExecutionChanges]
   }
@@ -390,109 +428,109 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/CreateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules", body: "schedule")],
-      since: 1, requestRules: MessageRules(134), responseRules: MessageRules(131))
+      since: 1, requestRules: MessageRules(144), responseRules: MessageRules(141))
     /// Returns a schedule.
     public static let getSchedule = Method(
       path: "/carillon.v1.ScheduleService/GetSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.get, "/api/v1/schedules/{schedule=**}", body: "")],
-      since: nil, requestRules: MessageRules(135), responseRules: MessageRules(131))
+      since: nil, requestRules: MessageRules(145), responseRules: MessageRules(141))
     /// Lists schedules.
     public static let listSchedules = Method(
       path: "/carillon.v1.ScheduleService/ListSchedules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSchedulesRequest", response: "carillon.v1.ListSchedulesResponse", routes: [HTTPRoute(.get, "/api/v1/schedules", body: "")],
-      since: nil, requestRules: MessageRules(136), responseRules: MessageRules(137))
+      since: nil, requestRules: MessageRules(146), responseRules: MessageRules(147))
     /// Updates a schedule. A schedule cannot be renamed or moved to another job.
     public static let updateSchedule = Method(
       path: "/carillon.v1.ScheduleService/UpdateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.put, "/api/v1/schedules/{schedule.name=**}", body: "schedule"), HTTPRoute(.patch, "/api/v1/schedules/{schedule.name=**}", body: "schedule")],
-      since: 1, requestRules: MessageRules(138), responseRules: MessageRules(131))
+      since: 1, requestRules: MessageRules(148), responseRules: MessageRules(141))
     /// Deletes a schedule, with its history of skipped runs.
     public static let deleteSchedule = Method(
       path: "/carillon.v1.ScheduleService/DeleteSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteScheduleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/schedules/{schedule=**}", body: "")],
-      since: 1, requestRules: MessageRules(139), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(149), responseRules: MessageRules(0))
     /// Pauses a schedule. Its runs are skipped until it resumes.
     public static let pauseSchedule = Method(
       path: "/carillon.v1.ScheduleService/PauseSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:pause", body: "*")],
-      since: 1, requestRules: MessageRules(140), responseRules: MessageRules(131))
+      since: 1, requestRules: MessageRules(150), responseRules: MessageRules(141))
     /// Resumes a paused schedule. The runs that were skipped during the pause are not repeated.
     public static let resumeSchedule = Method(
       path: "/carillon.v1.ScheduleService/ResumeSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:resume", body: "*")],
-      since: 1, requestRules: MessageRules(141), responseRules: MessageRules(131))
+      since: 1, requestRules: MessageRules(151), responseRules: MessageRules(141))
     /// Runs a schedule's job now, even during a pause. The scheduled times do not change.
     public static let triggerSchedule = Method(
       path: "/carillon.v1.ScheduleService/TriggerSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TriggerScheduleRequest", response: "carillon.v1.TriggerScheduleResponse", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:trigger", body: "*")],
-      since: 1, requestRules: MessageRules(142), responseRules: MessageRules(143))
+      since: 1, requestRules: MessageRules(152), responseRules: MessageRules(153))
     /// Skips upcoming scheduled runs, or withdraws such a request.
     public static let skipDueTimes = Method(
       path: "/carillon.v1.ScheduleService/SkipDueTimes", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SkipDueTimesRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:skip", body: "*")],
-      since: 6, requestRules: MessageRules(144), responseRules: MessageRules(131))
+      since: 6, requestRules: MessageRules(154), responseRules: MessageRules(141))
     /// Lists the upcoming runs of all schedules, with the usual duration of each.
     public static let forecast = Method(
       path: "/carillon.v1.ScheduleService/Forecast", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForecastRequest", response: "carillon.v1.ForecastResponse", routes: [HTTPRoute(.get, "/api/v1/schedules:forecast", body: "")],
-      since: nil, requestRules: MessageRules(145), responseRules: MessageRules(146))
+      since: nil, requestRules: MessageRules(155), responseRules: MessageRules(156))
     /// Starts an operation that runs the job for each scheduled time in a past range.
     public static let backfillSchedule = Method(
       path: "/carillon.v1.ScheduleService/BackfillSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.BackfillScheduleRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/schedules/{schedule=**}:backfill", body: "*")],
-      since: 6, requestRules: MessageRules(148), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(158), responseRules: MessageRules(86))
     /// Describes a schedule in plain words, and lists its next scheduled times.
     public static let previewSchedule = Method(
       path: "/carillon.v1.ScheduleService/PreviewSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PreviewScheduleRequest", response: "carillon.v1.PreviewScheduleResponse", routes: [HTTPRoute(.post, "/api/v1/schedules:preview", body: "*")],
-      since: nil, requestRules: MessageRules(149), responseRules: MessageRules(150))
+      since: nil, requestRules: MessageRules(159), responseRules: MessageRules(160))
     /// Lists a schedule's skipped and missed runs as time ranges, newest first.
     public static let listSkips = Method(
       path: "/carillon.v1.ScheduleService/ListSkips", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSkipsRequest", response: "carillon.v1.ListSkipsResponse", routes: [HTTPRoute(.get, "/api/v1/skips", body: "")],
-      since: nil, requestRules: MessageRules(153), responseRules: MessageRules(154))
+      since: nil, requestRules: MessageRules(163), responseRules: MessageRules(164))
     /// Creates a calendar.
     public static let createCalendar = Method(
       path: "/carillon.v1.ScheduleService/CreateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.post, "/api/v1/calendars", body: "calendar")],
-      since: 9, requestRules: MessageRules(156), responseRules: MessageRules(155))
+      since: 9, requestRules: MessageRules(166), responseRules: MessageRules(165))
     /// Returns a calendar.
     public static let getCalendar = Method(
       path: "/carillon.v1.ScheduleService/GetCalendar", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.get, "/api/v1/calendars/{calendar}", body: "")],
-      since: nil, requestRules: MessageRules(157), responseRules: MessageRules(155))
+      since: nil, requestRules: MessageRules(167), responseRules: MessageRules(165))
     /// Lists calendars.
     public static let listCalendars = Method(
       path: "/carillon.v1.ScheduleService/ListCalendars", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListCalendarsRequest", response: "carillon.v1.ListCalendarsResponse", routes: [HTTPRoute(.get, "/api/v1/calendars", body: "")],
-      since: nil, requestRules: MessageRules(158), responseRules: MessageRules(159))
+      since: nil, requestRules: MessageRules(168), responseRules: MessageRules(169))
     /// Updates a calendar. The change applies immediately to the schedules that use it.
     public static let updateCalendar = Method(
       path: "/carillon.v1.ScheduleService/UpdateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.put, "/api/v1/calendars/{calendar.name}", body: "calendar")],
-      since: 9, requestRules: MessageRules(160), responseRules: MessageRules(155))
+      since: 9, requestRules: MessageRules(170), responseRules: MessageRules(165))
     /// Deletes a calendar. The call fails while a schedule uses the calendar.
     public static let deleteCalendar = Method(
       path: "/carillon.v1.ScheduleService/DeleteCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteCalendarRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/calendars/{calendar}", body: "")],
-      since: 9, requestRules: MessageRules(161), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(171), responseRules: MessageRules(0))
 
     public static let all: [Method] = [createSchedule, getSchedule, listSchedules, updateSchedule, deleteSchedule, pauseSchedule, resumeSchedule, triggerSchedule, skipDueTimes, forecast, backfillSchedule, previewSchedule, listSkips, createCalendar, getCalendar, listCalendars, updateCalendar, deleteCalendar]
   }
@@ -507,95 +545,95 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(184), responseRules: MessageRules(188))
+      since: 1, requestRules: MessageRules(194), responseRules: MessageRules(198))
     /// Opens a session for a worker, or resumes an existing one.
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(195), responseRules: MessageRules(196))
+      since: 1, requestRules: MessageRules(205), responseRules: MessageRules(206))
     /// Renews a session, and returns pending cancellations. Call it at least every third of the session's
     /// `ttl`.
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(197), responseRules: MessageRules(198))
+      since: nil, requestRules: MessageRules(207), responseRules: MessageRules(208))
     /// Waits for work. This long poll returns as soon as there is a lease, or without one when the wait is
     /// over.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(199), responseRules: MessageRules(200))
+      since: nil, requestRules: MessageRules(209), responseRules: MessageRules(210))
     /// Postpones the deadline of a running attempt.
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(201), responseRules: MessageRules(202))
+      since: 1, requestRules: MessageRules(211), responseRules: MessageRules(212))
     /// Reports that an attempt succeeded.
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(203), responseRules: MessageRules(204))
+      since: 1, requestRules: MessageRules(213), responseRules: MessageRules(214))
     /// Reports that an attempt did not succeed.
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(205), responseRules: MessageRules(206))
+      since: 1, requestRules: MessageRules(215), responseRules: MessageRules(216))
     /// Appends a chunk of lines to an attempt's log.
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(207), responseRules: MessageRules(208))
+      since: 1, requestRules: MessageRules(217), responseRules: MessageRules(218))
     /// Reports the progress of a running attempt.
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(209), responseRules: MessageRules(210))
+      since: 1, requestRules: MessageRules(219), responseRules: MessageRules(220))
     /// Lists the results of children and steps that did not fit into a lease. Only the holder of the lease
     /// may call it.
     public static let listChildResults = Method(
       path: "/carillon.v1.WorkerService/ListChildResults", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListChildResultsRequest", response: "carillon.v1.ListChildResultsResponse", routes: [HTTPRoute(.get, "/api/v1/sessions/{session}/childResults", body: "")],
-      since: nil, requestRules: MessageRules(174), responseRules: MessageRules(175))
+      since: nil, requestRules: MessageRules(184), responseRules: MessageRules(185))
     /// Returns which runs still need their workspaces, so that a worker can remove the others.
     public static let checkWorkspaces = Method(
       path: "/carillon.v1.WorkerService/CheckWorkspaces", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckWorkspacesRequest", response: "carillon.v1.CheckWorkspacesResponse", routes: [HTTPRoute(.get, "/api/v1/sessions/{session}/workspaces", body: "")],
-      since: nil, requestRules: MessageRules(169), responseRules: MessageRules(170))
+      since: nil, requestRules: MessageRules(179), responseRules: MessageRules(180))
     /// Closes a session, and returns all its leases to the cluster.
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(211), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(221), responseRules: MessageRules(0))
     /// Lists the workers that have a session.
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(214), responseRules: MessageRules(215))
+      since: nil, requestRules: MessageRules(224), responseRules: MessageRules(225))
     /// Returns a worker.
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(216), responseRules: MessageRules(213))
+      since: nil, requestRules: MessageRules(226), responseRules: MessageRules(223))
     /// Drains a worker, so that it finishes its running attempts and receives no new ones. It can also
     /// undo a drain.
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(217), responseRules: MessageRules(213))
+      since: 1, requestRules: MessageRules(227), responseRules: MessageRules(223))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, listChildResults, checkWorkspaces, closeSession, listWorkers, getWorker, drainWorker]
   }
@@ -609,104 +647,104 @@ public enum Methods {
       path: "/carillon.v1.QueueService/GetQueue", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.get, "/api/v1/queues/{queue}", body: "")],
-      since: nil, requestRules: MessageRules(222), responseRules: MessageRules(219))
+      since: nil, requestRules: MessageRules(232), responseRules: MessageRules(229))
     /// Lists queues.
     public static let listQueues = Method(
       path: "/carillon.v1.QueueService/ListQueues", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListQueuesRequest", response: "carillon.v1.ListQueuesResponse", routes: [HTTPRoute(.get, "/api/v1/queues", body: "")],
-      since: nil, requestRules: MessageRules(223), responseRules: MessageRules(224))
+      since: nil, requestRules: MessageRules(233), responseRules: MessageRules(234))
     /// Updates a queue, or creates it if it does not exist.
     public static let updateQueue = Method(
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue"), HTTPRoute(.patch, "/api/v1/queues/{queue.name}", body: "queue")],
-      since: 1, requestRules: MessageRules(225), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(235), responseRules: MessageRules(229))
     /// Pauses a queue. It still accepts executions, but none of them starts. Running attempts continue.
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:pause", body: "*")],
-      since: 1, requestRules: MessageRules(226), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(236), responseRules: MessageRules(229))
     /// Resumes a paused queue.
     public static let resumeQueue = Method(
       path: "/carillon.v1.QueueService/ResumeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:resume", body: "*")],
-      since: 1, requestRules: MessageRules(227), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(237), responseRules: MessageRules(229))
     /// Starts an operation that cancels the executions that wait in a queue. It spares flows that have
     /// begun, and their parts.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PurgeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:purge", body: "*")],
-      since: 6, requestRules: MessageRules(228), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(238), responseRules: MessageRules(86))
     /// Starts an operation that changes the priority of the executions that wait in a queue.
     public static let reprioritizeQueue = Method(
       path: "/carillon.v1.QueueService/ReprioritizeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReprioritizeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:reprioritize", body: "*")],
-      since: 6, requestRules: MessageRules(229), responseRules: MessageRules(76))
+      since: 6, requestRules: MessageRules(239), responseRules: MessageRules(86))
     /// Creates a pool.
     public static let createPool = Method(
       path: "/carillon.v1.QueueService/CreatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.post, "/api/v1/pools", body: "pool")],
-      since: 9, requestRules: MessageRules(231), responseRules: MessageRules(230))
+      since: 9, requestRules: MessageRules(241), responseRules: MessageRules(240))
     /// Returns a pool.
     public static let getPool = Method(
       path: "/carillon.v1.QueueService/GetPool", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetPoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.get, "/api/v1/pools/{pool}", body: "")],
-      since: nil, requestRules: MessageRules(232), responseRules: MessageRules(230))
+      since: nil, requestRules: MessageRules(242), responseRules: MessageRules(240))
     /// Lists pools.
     public static let listPools = Method(
       path: "/carillon.v1.QueueService/ListPools", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListPoolsRequest", response: "carillon.v1.ListPoolsResponse", routes: [HTTPRoute(.get, "/api/v1/pools", body: "")],
-      since: nil, requestRules: MessageRules(233), responseRules: MessageRules(234))
+      since: nil, requestRules: MessageRules(243), responseRules: MessageRules(244))
     /// Updates a pool. A pool cannot shrink below the size of a claim on it.
     public static let updatePool = Method(
       path: "/carillon.v1.QueueService/UpdatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.put, "/api/v1/pools/{pool.name}", body: "pool"), HTTPRoute(.patch, "/api/v1/pools/{pool.name}", body: "pool")],
-      since: 9, requestRules: MessageRules(235), responseRules: MessageRules(230))
+      since: 9, requestRules: MessageRules(245), responseRules: MessageRules(240))
     /// Deletes a pool. The call fails while a job or a live execution claims the pool.
     public static let deletePool = Method(
       path: "/carillon.v1.QueueService/DeletePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeletePoolRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/pools/{pool}", body: "")],
-      since: 9, requestRules: MessageRules(236), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(246), responseRules: MessageRules(0))
     /// Lists the holds that handlers have set and that are still in effect.
     public static let listHolds = Method(
       path: "/carillon.v1.QueueService/ListHolds", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHoldsRequest", response: "carillon.v1.ListHoldsResponse", routes: [HTTPRoute(.get, "/api/v1/holds", body: "")],
-      since: nil, requestRules: MessageRules(238), responseRules: MessageRules(239))
+      since: nil, requestRules: MessageRules(248), responseRules: MessageRules(249))
     /// Ends a hold early.
     public static let releaseHold = Method(
       path: "/carillon.v1.QueueService/ReleaseHold", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseHoldRequest", response: "carillon.v1.HoldRecord", routes: [HTTPRoute(.post, "/api/v1/holds/{hold}:release", body: "*")],
-      since: 9, requestRules: MessageRules(240), responseRules: MessageRules(237))
+      since: 9, requestRules: MessageRules(250), responseRules: MessageRules(247))
     /// Starts a freeze. Nothing in its scope starts until it ends, but running attempts continue.
     public static let freeze = Method(
       path: "/carillon.v1.QueueService/Freeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes", body: "*")],
-      since: 7, requestRules: MessageRules(241), responseRules: MessageRules(242))
+      since: 7, requestRules: MessageRules(251), responseRules: MessageRules(252))
     /// Ends a freeze, and optionally starts the scheduled runs that it skipped.
     public static let unfreeze = Method(
       path: "/carillon.v1.QueueService/Unfreeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UnfreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes/{freeze}:unfreeze", body: "*")],
-      since: 7, requestRules: MessageRules(243), responseRules: MessageRules(242))
+      since: 7, requestRules: MessageRules(253), responseRules: MessageRules(252))
     /// Lists the freezes that are in effect, and optionally those that have ended.
     public static let listFreezes = Method(
       path: "/carillon.v1.QueueService/ListFreezes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListFreezesRequest", response: "carillon.v1.ListFreezesResponse", routes: [HTTPRoute(.get, "/api/v1/freezes", body: "")],
-      since: nil, requestRules: MessageRules(244), responseRules: MessageRules(245))
+      since: nil, requestRules: MessageRules(254), responseRules: MessageRules(255))
 
     public static let all: [Method] = [getQueue, listQueues, updateQueue, pauseQueue, resumeQueue, purgeQueue, reprioritizeQueue, createPool, getPool, listPools, updatePool, deletePool, listHolds, releaseHold, freeze, unfreeze, listFreezes]
   }
@@ -720,39 +758,39 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/GetStatus", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetStatusRequest", response: "carillon.v1.ClusterStatus", routes: [HTTPRoute(.get, "/api/v1/cluster", body: "")],
-      since: nil, requestRules: MessageRules(248), responseRules: MessageRules(250))
+      since: nil, requestRules: MessageRules(258), responseRules: MessageRules(260))
     /// Lists the cluster's members.
     public static let listMembers = Method(
       path: "/carillon.v1.ClusterService/ListMembers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListMembersRequest", response: "carillon.v1.ListMembersResponse", routes: [HTTPRoute(.get, "/api/v1/members", body: "")],
-      since: nil, requestRules: MessageRules(251), responseRules: MessageRules(252))
+      since: nil, requestRules: MessageRules(261), responseRules: MessageRules(262))
     /// Returns the addresses at which clients can reach the cluster, and can wait until they change. The
     /// receiving node responds from its own knowledge, even without a leader. Quotas do not apply.
     public static let getEndpoints = Method(
       path: "/carillon.v1.ClusterService/GetEndpoints", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEndpointsRequest", response: "carillon.v1.Endpoints", routes: [HTTPRoute(.get, "/api/v1/endpoints", body: "")],
-      since: nil, requestRules: MessageRules(253), responseRules: MessageRules(254))
+      since: nil, requestRules: MessageRules(263), responseRules: MessageRules(264))
     /// Announces a new node. Its name and address are reserved, and the node is admitted when it asks to
     /// join.
     public static let addMember = Method(
       path: "/carillon.v1.ClusterService/AddMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members", body: "*")],
-      since: nil, requestRules: MessageRules(255), responseRules: MessageRules(246))
+      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(256))
     /// Promotes a learner to a voter.
     public static let promoteMember = Method(
       path: "/carillon.v1.ClusterService/PromoteMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PromoteMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members/{member}:promote", body: "*")],
-      since: nil, requestRules: MessageRules(256), responseRules: MessageRules(246))
+      since: nil, requestRules: MessageRules(266), responseRules: MessageRules(256))
     /// Removes a member from the cluster.
     public static let removeMember = Method(
       path: "/carillon.v1.ClusterService/RemoveMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RemoveMemberRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/members/{member}", body: "")],
-      since: nil, requestRules: MessageRules(257), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(267), responseRules: MessageRules(0))
     /// Replaces a voter with a new node. The new node joins as a learner, and then takes the voter's place
     /// in one joint configuration change. The call returns as soon as the replacement has started. Repeat
     /// the call to see its progress.
@@ -760,25 +798,25 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/ReplaceMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplaceMemberRequest", response: "carillon.v1.ReplaceMemberResponse", routes: [HTTPRoute(.post, "/api/v1/members/{member}:replace", body: "*")],
-      since: nil, requestRules: MessageRules(258), responseRules: MessageRules(259))
+      since: nil, requestRules: MessageRules(268), responseRules: MessageRules(269))
     /// Makes another voter the leader.
     public static let transferLeadership = Method(
       path: "/carillon.v1.ClusterService/TransferLeadership", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TransferLeadershipRequest", response: "carillon.v1.TransferLeadershipResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:transferLeadership", body: "*")],
-      since: nil, requestRules: MessageRules(260), responseRules: MessageRules(261))
+      since: nil, requestRules: MessageRules(270), responseRules: MessageRules(271))
     /// Checks that all members have the same state at one log index.
     public static let checkConsistency = Method(
       path: "/carillon.v1.ClusterService/CheckConsistency", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckConsistencyRequest", response: "carillon.v1.CheckConsistencyResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:checkConsistency", body: "*")],
-      since: nil, requestRules: MessageRules(262), responseRules: MessageRules(263))
+      since: nil, requestRules: MessageRules(272), responseRules: MessageRules(273))
     /// Releases a cluster that is held after a restore, so that work starts again.
     public static let release = Method(
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:release", body: "*")],
-      since: 1, requestRules: MessageRules(267), responseRules: MessageRules(268))
+      since: 1, requestRules: MessageRules(277), responseRules: MessageRules(278))
     /// Confirms that the nodes' system clocks are correct, so that the cluster follows them at once. If the
     /// cluster's time is ahead of the clocks, it is set back, together with its timers. The call fails with
     /// FAILED_PRECONDITION if the leader's clock differs from the median of the voters' clocks.
@@ -786,19 +824,19 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/ConfirmTime", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ConfirmTimeRequest", response: "carillon.v1.ConfirmTimeResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:confirmTime", body: "*")],
-      since: 11, requestRules: MessageRules(265), responseRules: MessageRules(266))
+      since: 11, requestRules: MessageRules(275), responseRules: MessageRules(276))
     /// Replaces the time zone data that the cluster uses to compute scheduled times.
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [HTTPRoute(.put, "/api/v1/zones", body: "*")],
-      since: 1, requestRules: MessageRules(270), responseRules: MessageRules(271))
+      since: 1, requestRules: MessageRules(280), responseRules: MessageRules(281))
     /// Returns information about the cluster's time zone data.
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetZonesRequest", response: "carillon.v1.ZoneData", routes: [HTTPRoute(.get, "/api/v1/zones", body: "")],
-      since: nil, requestRules: MessageRules(273), responseRules: MessageRules(274))
+      since: nil, requestRules: MessageRules(283), responseRules: MessageRules(284))
 
     public static let all: [Method] = [getStatus, listMembers, getEndpoints, addMember, promoteMember, removeMember, replaceMember, transferLeadership, checkConsistency, release, confirmTime, updateZones, getZones]
   }
@@ -812,75 +850,75 @@ public enum Methods {
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
-      since: 1, requestRules: MessageRules(276), responseRules: MessageRules(277))
+      since: 1, requestRules: MessageRules(286), responseRules: MessageRules(287))
     /// Returns an event.
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventRequest", response: "carillon.v1.Event", routes: [HTTPRoute(.get, "/api/v1/events/-/{event}", body: "")],
-      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(275))
+      since: nil, requestRules: MessageRules(289), responseRules: MessageRules(285))
     /// Lists stored events.
     public static let listEvents = Method(
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
-      since: nil, requestRules: MessageRules(282), responseRules: MessageRules(283))
+      since: nil, requestRules: MessageRules(292), responseRules: MessageRules(293))
     /// Deletes a delayed event that has not been published yet.
     public static let cancelEvent = Method(
       path: "/carillon.v1.EventService/CancelEvent", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
-      since: 9, requestRules: MessageRules(280), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(290), responseRules: MessageRules(0))
     /// Streams the stored events from an offset or a time, and then new events, with none missing in
     /// between. Without a starting point, it streams only new events.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [HTTPRoute(.get, "/api/v1/events:subscribe", body: "")],
-      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(285))
+      since: nil, requestRules: MessageRules(294), responseRules: MessageRules(295))
     /// Returns the chain of causes and effects that an event or an execution belongs to.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [HTTPRoute(.get, "/api/v1/events/-/{id}:trace", body: "")],
-      since: nil, requestRules: MessageRules(288), responseRules: MessageRules(289))
+      since: nil, requestRules: MessageRules(298), responseRules: MessageRules(299))
     /// Starts an operation that delivers stored events again to one consumer or job. No other reader
     /// receives them again.
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
-      since: 9, requestRules: MessageRules(293), responseRules: MessageRules(76))
+      since: 9, requestRules: MessageRules(303), responseRules: MessageRules(86))
     /// Creates an event type.
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
-      since: 9, requestRules: MessageRules(295), responseRules: MessageRules(294))
+      since: 9, requestRules: MessageRules(305), responseRules: MessageRules(304))
     /// Returns an event type.
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.get, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: nil, requestRules: MessageRules(296), responseRules: MessageRules(294))
+      since: nil, requestRules: MessageRules(306), responseRules: MessageRules(304))
     /// Lists event types, including those of Carillon's system events.
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [HTTPRoute(.get, "/api/v1/eventTypes", body: "")],
-      since: nil, requestRules: MessageRules(297), responseRules: MessageRules(298))
+      since: nil, requestRules: MessageRules(307), responseRules: MessageRules(308))
     /// Updates an event type.
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
-      since: 9, requestRules: MessageRules(299), responseRules: MessageRules(294))
+      since: 9, requestRules: MessageRules(309), responseRules: MessageRules(304))
     /// Deletes an event type. The call fails while a module declares the type.
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: 9, requestRules: MessageRules(300), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(310), responseRules: MessageRules(0))
 
     public static let all: [Method] = [publishEvents, getEvent, listEvents, cancelEvent, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
@@ -894,106 +932,106 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
-      since: 9, requestRules: MessageRules(302), responseRules: MessageRules(301))
+      since: 9, requestRules: MessageRules(312), responseRules: MessageRules(311))
     /// Returns a consumer.
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}", body: "")],
-      since: nil, requestRules: MessageRules(303), responseRules: MessageRules(301))
+      since: nil, requestRules: MessageRules(313), responseRules: MessageRules(311))
     /// Lists consumers.
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers", body: "")],
-      since: nil, requestRules: MessageRules(304), responseRules: MessageRules(305))
+      since: nil, requestRules: MessageRules(314), responseRules: MessageRules(315))
     /// Updates a consumer. Use SeekConsumer to change its position.
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
-      since: 9, requestRules: MessageRules(306), responseRules: MessageRules(301))
+      since: 9, requestRules: MessageRules(316), responseRules: MessageRules(311))
     /// Deletes a consumer.
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
-      since: 9, requestRules: MessageRules(307), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(317), responseRules: MessageRules(0))
     /// Pauses the deliveries of a consumer.
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
-      since: 9, requestRules: MessageRules(308), responseRules: MessageRules(301))
+      since: 9, requestRules: MessageRules(318), responseRules: MessageRules(311))
     /// Resumes the deliveries of a paused consumer.
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
-      since: 9, requestRules: MessageRules(309), responseRules: MessageRules(301))
+      since: 9, requestRules: MessageRules(319), responseRules: MessageRules(311))
     /// Moves a consumer to an offset or a time. Its pending events are dropped, and its dead letters are
     /// kept.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
-      since: 9, requestRules: MessageRules(310), responseRules: MessageRules(301))
+      since: 9, requestRules: MessageRules(320), responseRules: MessageRules(311))
     /// Returns deliveries as soon as there are any, or an empty response after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:fetch", body: "*")],
-      since: nil, requestRules: MessageRules(312), responseRules: MessageRules(313))
+      since: nil, requestRules: MessageRules(322), responseRules: MessageRules(323))
     /// Receives and acknowledges deliveries over one bidirectional stream. The first request must be
     /// `open`, and each delivery uses one credit.
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers:consume", body: "*")],
-      since: nil, requestRules: MessageRules(315), responseRules: MessageRules(320))
+      since: nil, requestRules: MessageRules(325), responseRules: MessageRules(330))
     /// Confirms that events have been processed, so that they are not delivered again.
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
-      since: 9, requestRules: MessageRules(322), responseRules: MessageRules(323))
+      since: 9, requestRules: MessageRules(332), responseRules: MessageRules(333))
     /// Reports that events could not be processed. They are delivered again later, or become dead letters.
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
-      since: 9, requestRules: MessageRules(324), responseRules: MessageRules(325))
+      since: 9, requestRules: MessageRules(334), responseRules: MessageRules(335))
     /// Hands back deliveries that the client has not begun to process. They do not count towards
     /// `max_deliveries`, and their events can be delivered again at once.
     public static let releaseDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ReleaseDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseDeliveriesRequest", response: "carillon.v1.ReleaseDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:release", body: "*")],
-      since: 10, requestRules: MessageRules(326), responseRules: MessageRules(327))
+      since: 10, requestRules: MessageRules(336), responseRules: MessageRules(337))
     /// Postpones the deadlines of deliveries that the client is still processing.
     public static let extendDeliveries = Method(
       path: "/carillon.v1.ConsumerService/ExtendDeliveries", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendDeliveriesRequest", response: "carillon.v1.ExtendDeliveriesResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:extend", body: "*")],
-      since: 10, requestRules: MessageRules(328), responseRules: MessageRules(329))
+      since: 10, requestRules: MessageRules(338), responseRules: MessageRules(339))
     /// Lists a consumer's dead letters.
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}/deadLetters", body: "")],
-      since: nil, requestRules: MessageRules(331), responseRules: MessageRules(332))
+      since: nil, requestRules: MessageRules(341), responseRules: MessageRules(342))
     /// Starts an operation that delivers a consumer's dead letters again.
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
-      since: 9, requestRules: MessageRules(333), responseRules: MessageRules(76))
+      since: 9, requestRules: MessageRules(343), responseRules: MessageRules(86))
     /// Starts an operation that discards a consumer's dead letters.
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:discard", body: "*")],
-      since: 9, requestRules: MessageRules(334), responseRules: MessageRules(76))
+      since: 9, requestRules: MessageRules(344), responseRules: MessageRules(86))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, releaseDeliveries, extendDeliveries, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -1007,49 +1045,56 @@ public enum Methods {
       path: "/carillon.v1.HostService/ListHosts", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHostsRequest", response: "carillon.v1.ListHostsResponse", routes: [HTTPRoute(.get, "/api/v1/hosts", body: "")],
-      since: nil, requestRules: MessageRules(341), responseRules: MessageRules(342))
+      since: nil, requestRules: MessageRules(354), responseRules: MessageRules(355))
     /// Returns a host.
     public static let getHost = Method(
       path: "/carillon.v1.HostService/GetHost", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetHostRequest", response: "carillon.v1.Host", routes: [HTTPRoute(.get, "/api/v1/hosts/{host}", body: "")],
-      since: nil, requestRules: MessageRules(343), responseRules: MessageRules(335))
+      since: nil, requestRules: MessageRules(356), responseRules: MessageRules(345))
     /// Puts a host into maintenance, in which it gets no new work, even after a restart. For a host that is
     /// already in maintenance, it changes only the fields that the request sets.
     public static let drainHost = Method(
       path: "/carillon.v1.HostService/DrainHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainHostRequest", response: "carillon.v1.Pause", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:drain", body: "*")],
-      since: 11, requestRules: MessageRules(344), responseRules: MessageRules(133))
+      since: 11, requestRules: MessageRules(357), responseRules: MessageRules(143))
     /// Ends a host's maintenance, if it has one.
     public static let resumeHost = Method(
       path: "/carillon.v1.HostService/ResumeHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeHostRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:resume", body: "*")],
-      since: 11, requestRules: MessageRules(345), responseRules: MessageRules(0))
+      since: 11, requestRules: MessageRules(358), responseRules: MessageRules(0))
     /// Returns what a maintenance of the host would disturb, and when it would disturb nothing. It considers
     /// only the jobs that the caller may see.
     public static let previewDrain = Method(
       path: "/carillon.v1.HostService/PreviewDrain", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PreviewDrainRequest", response: "carillon.v1.PreviewDrainResponse", routes: [HTTPRoute(.get, "/api/v1/hosts/{host}:previewDrain", body: "")],
-      since: nil, requestRules: MessageRules(346), responseRules: MessageRules(347))
+      since: nil, requestRules: MessageRules(359), responseRules: MessageRules(360))
     /// Adds a host that workers reach through a launcher, or replaces its labels and connection. The
     /// cluster then tests the connection: call GetHost until `connection_test.execution` is empty.
     public static let addHost = Method(
       path: "/carillon.v1.HostService/AddHost", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddHostRequest", response: "carillon.v1.AddHostResponse", routes: [HTTPRoute(.post, "/api/v1/hosts", body: "*")],
-      since: 11, requestRules: MessageRules(339), responseRules: MessageRules(340))
+      since: 11, requestRules: MessageRules(352), responseRules: MessageRules(353))
+    /// Gives a host to teams, shares it with all teams, or takes it away from them. The host need not have
+    /// joined yet. Attempts that are running there continue.
+    public static let assignHost = Method(
+      path: "/carillon.v1.HostService/AssignHost", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.AssignHostRequest", response: "carillon.v1.AssignHostResponse", routes: [HTTPRoute(.post, "/api/v1/hosts/{host}:assign", body: "*")],
+      since: 12, requestRules: MessageRules(348), responseRules: MessageRules(349))
     /// Removes a host that has no worker from the list, and from future runs on multiple hosts. The host
     /// is listed again if it returns. Removing a host that was added with AddHost requires the admin role.
     public static let forgetHost = Method(
       path: "/carillon.v1.HostService/ForgetHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForgetHostRequest", response: "carillon.v1.ForgetHostResponse", routes: [HTTPRoute(.delete, "/api/v1/hosts/{host}", body: "")],
-      since: 10, requestRules: MessageRules(348), responseRules: MessageRules(349))
+      since: 10, requestRules: MessageRules(361), responseRules: MessageRules(362))
 
-    public static let all: [Method] = [listHosts, getHost, drainHost, resumeHost, previewDrain, addHost, forgetHost]
+    public static let all: [Method] = [listHosts, getHost, drainHost, resumeHost, previewDrain, addHost, assignHost, forgetHost]
   }
 
   /// `carillon.v1.JobService`
@@ -1061,38 +1106,38 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(359), responseRules: MessageRules(350))
+      since: 1, requestRules: MessageRules(372), responseRules: MessageRules(363))
     /// Returns a job.
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
-      since: nil, requestRules: MessageRules(360), responseRules: MessageRules(350))
+      since: nil, requestRules: MessageRules(373), responseRules: MessageRules(363))
     /// Lists jobs.
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
-      since: nil, requestRules: MessageRules(361), responseRules: MessageRules(362))
+      since: nil, requestRules: MessageRules(374), responseRules: MessageRules(375))
     /// Returns the health and recent runs of jobs, sorted and counted for an overview.
     public static let summarizeJobs = Method(
       path: "/carillon.v1.JobService/SummarizeJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SummarizeJobsRequest", response: "carillon.v1.SummarizeJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:summarize", body: "")],
-      since: nil, requestRules: MessageRules(363), responseRules: MessageRules(364))
+      since: nil, requestRules: MessageRules(376), responseRules: MessageRules(377))
     /// Returns daily totals of outcomes and durations. They remain available after retention has deleted
     /// the executions.
     public static let listJobDays = Method(
       path: "/carillon.v1.JobService/ListJobDays", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
-      since: nil, requestRules: MessageRules(367), responseRules: MessageRules(368))
+      since: nil, requestRules: MessageRules(380), responseRules: MessageRules(381))
     /// Updates a job. To change its name, use RenameJob.
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(370), responseRules: MessageRules(350))
+      since: 1, requestRules: MessageRules(383), responseRules: MessageRules(363))
     /// Renames a job. The job keeps its ID, schedules, versions and executions, and the steps that run it
     /// are changed to the new name. The old name becomes free. The call fails with FAILED_PRECONDITION if
     /// something that cannot follow the change depends on either name.
@@ -1100,57 +1145,58 @@ public enum Methods {
       path: "/carillon.v1.JobService/RenameJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RenameJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rename", body: "*")],
-      since: 11, requestRules: MessageRules(371), responseRules: MessageRules(350))
+      since: 11, requestRules: MessageRules(384), responseRules: MessageRules(363))
     /// Deletes a job and its schedules. Its finished executions remain until retention deletes them.
+    /// The operators of the job's team may call it too, unless the job has an approval rule.
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(372), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(385), responseRules: MessageRules(0))
     /// Enables a job, so that its executions can start.
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(373), responseRules: MessageRules(350))
+      since: 1, requestRules: MessageRules(386), responseRules: MessageRules(363))
     /// Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its
     /// running attempts continue.
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(374), responseRules: MessageRules(350))
+      since: 1, requestRules: MessageRules(387), responseRules: MessageRules(363))
     /// Runs a job now, and optionally waits for the result.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(375), responseRules: MessageRules(83))
+      since: 1, requestRules: MessageRules(388), responseRules: MessageRules(93))
     /// Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the
     /// differences without applying them.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(376), responseRules: MessageRules(377))
+      since: 1, requestRules: MessageRules(389), responseRules: MessageRules(390))
     /// Lists the retained versions of a job, newest first, with who changed what.
     public static let listJobVersions = Method(
       path: "/carillon.v1.JobService/ListJobVersions", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobVersionsRequest", response: "carillon.v1.ListJobVersionsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}/versions", body: "")],
-      since: nil, requestRules: MessageRules(353), responseRules: MessageRules(354))
+      since: nil, requestRules: MessageRules(366), responseRules: MessageRules(367))
     /// Returns one retained version of a job, with its definition.
     public static let getJobVersion = Method(
       path: "/carillon.v1.JobService/GetJobVersion", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobVersionRequest", response: "carillon.v1.JobRevision", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}/versions/{version}", body: "")],
-      since: nil, requestRules: MessageRules(355), responseRules: MessageRules(352))
+      since: nil, requestRules: MessageRules(368), responseRules: MessageRules(365))
     /// Restores the definition and the schedules of an earlier version, as a new version of the job.
     public static let rollbackJob = Method(
       path: "/carillon.v1.JobService/RollbackJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}:rollback", body: "*")],
-      since: 10, requestRules: MessageRules(356), responseRules: MessageRules(350))
+      since: 10, requestRules: MessageRules(369), responseRules: MessageRules(363))
 
     public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, renameJob, deleteJob, enableJob, disableJob, executeJob, applyJobs, listJobVersions, getJobVersion, rollbackJob]
   }
@@ -1166,26 +1212,26 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .backup,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(379), responseRules: MessageRules(380))
+      since: nil, requestRules: MessageRules(392), responseRules: MessageRules(393))
     /// Runs health checks on a node, and streams the findings.
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(384), responseRules: MessageRules(385))
+      since: nil, requestRules: MessageRules(397), responseRules: MessageRules(398))
     /// Temporarily changes the log level of the node that responds.
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(386), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(399), responseRules: MessageRules(0))
     /// Rewrites a node's stored state to free the space of deleted records. The compaction continues even
     /// if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(387), responseRules: MessageRules(388))
+      since: nil, requestRules: MessageRules(400), responseRules: MessageRules(401))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -1199,74 +1245,75 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(390), responseRules: MessageRules(391))
+      since: 1, requestRules: MessageRules(403), responseRules: MessageRules(404))
     /// Returns the status of a bundle, including the offset from which an interrupted upload can resume.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(392), responseRules: MessageRules(389))
+      since: nil, requestRules: MessageRules(405), responseRules: MessageRules(402))
     /// Downloads a bundle in chunks.
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(393), responseRules: MessageRules(394))
+      since: nil, requestRules: MessageRules(406), responseRules: MessageRules(407))
     /// Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and
     /// listeners.
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(401), responseRules: MessageRules(403))
+      since: 1, requestRules: MessageRules(414), responseRules: MessageRules(416))
     /// Returns a module.
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(405), responseRules: MessageRules(395))
+      since: nil, requestRules: MessageRules(418), responseRules: MessageRules(408))
     /// Lists modules.
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(406), responseRules: MessageRules(407))
+      since: nil, requestRules: MessageRules(419), responseRules: MessageRules(420))
     /// Enables a module, so that its jobs can run.
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(408), responseRules: MessageRules(395))
+      since: 1, requestRules: MessageRules(421), responseRules: MessageRules(408))
     /// Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(409), responseRules: MessageRules(395))
+      since: 1, requestRules: MessageRules(422), responseRules: MessageRules(408))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(410), responseRules: MessageRules(395))
+      since: 3, requestRules: MessageRules(423), responseRules: MessageRules(408))
     /// Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
+    /// The operators of the module's team may call it too, unless one of its jobs has an approval rule.
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(411), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(424), responseRules: MessageRules(0))
     /// Publishes the event of one of a module's routes, with the request body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(415), responseRules: MessageRules(277))
+      since: 9, requestRules: MessageRules(428), responseRules: MessageRules(287))
     /// Checks a manifest and lists its problems, without changing anything.
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(412), responseRules: MessageRules(413))
+      since: nil, requestRules: MessageRules(425), responseRules: MessageRules(426))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -1280,57 +1327,57 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(420), responseRules: MessageRules(416))
+      since: nil, requestRules: MessageRules(433), responseRules: MessageRules(429))
     /// Updates the notification settings. Undelivered notifications, including rejected ones, are retried
     /// immediately, even if nothing changes.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(421), responseRules: MessageRules(416))
+      since: 9, requestRules: MessageRules(434), responseRules: MessageRules(429))
     /// Creates a notification channel.
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(422), responseRules: MessageRules(417))
+      since: 9, requestRules: MessageRules(435), responseRules: MessageRules(430))
     /// Returns a notification channel.
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(423), responseRules: MessageRules(417))
+      since: nil, requestRules: MessageRules(436), responseRules: MessageRules(430))
     /// Lists notification channels.
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(424), responseRules: MessageRules(425))
+      since: nil, requestRules: MessageRules(437), responseRules: MessageRules(438))
     /// Updates a notification channel.
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(426), responseRules: MessageRules(417))
+      since: 9, requestRules: MessageRules(439), responseRules: MessageRules(430))
     /// Deletes a notification channel. Its undelivered notifications wait until a channel of that name is
     /// created or DiscardNotices is called. So do the later notifications of jobs that still name it.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(427), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(440), responseRules: MessageRules(0))
     /// Lists all undelivered notifications and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(428), responseRules: MessageRules(429))
+      since: nil, requestRules: MessageRules(441), responseRules: MessageRules(442))
     /// Discards the undelivered notifications of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(430), responseRules: MessageRules(431))
+      since: 9, requestRules: MessageRules(443), responseRules: MessageRules(444))
     /// Sends one test notification from the leader, and returns when the receiver has accepted it. If the
     /// delivery fails, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored or
     /// retried.
@@ -1338,21 +1385,21 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(432), responseRules: MessageRules(433))
+      since: nil, requestRules: MessageRules(445), responseRules: MessageRules(446))
     /// Lists the open incidents, newest first. A caller whose roles are limited to some jobs sees only
     /// the incidents that affect those jobs.
     public static let listIncidents = Method(
       path: "/carillon.v1.NoticeService/ListIncidents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListIncidentsRequest", response: "carillon.v1.ListIncidentsResponse", routes: [HTTPRoute(.get, "/api/v1/incidents", body: "")],
-      since: nil, requestRules: MessageRules(436), responseRules: MessageRules(437))
+      since: nil, requestRules: MessageRules(449), responseRules: MessageRules(450))
     /// Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident
     /// are still announced. The incident of a host or of the cluster requires the role everywhere.
     public static let acknowledgeIncident = Method(
       path: "/carillon.v1.NoticeService/AcknowledgeIncident", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeIncidentRequest", response: "carillon.v1.Incident", routes: [HTTPRoute(.post, "/api/v1/incidents:acknowledge", body: "*")],
-      since: 11, requestRules: MessageRules(438), responseRules: MessageRules(434))
+      since: 11, requestRules: MessageRules(451), responseRules: MessageRules(447))
     /// Suppresses the alerts about a job or a host until a given time, replacing any silence that it
     /// already has. Problems that remain when the silence ends are reported then. Silencing a host
     /// requires the role everywhere.
@@ -1360,19 +1407,19 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/CreateSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSilenceRequest", response: "carillon.v1.Silence", routes: [HTTPRoute(.post, "/api/v1/silences", body: "silence")],
-      since: 11, requestRules: MessageRules(439), responseRules: MessageRules(435))
+      since: 11, requestRules: MessageRules(452), responseRules: MessageRules(448))
     /// Lists the silences that have not ended, newest first.
     public static let listSilences = Method(
       path: "/carillon.v1.NoticeService/ListSilences", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSilencesRequest", response: "carillon.v1.ListSilencesResponse", routes: [HTTPRoute(.get, "/api/v1/silences", body: "")],
-      since: nil, requestRules: MessageRules(440), responseRules: MessageRules(441))
+      since: nil, requestRules: MessageRules(453), responseRules: MessageRules(454))
     /// Ends a silence early. Problems that remain are reported immediately.
     public static let deleteSilence = Method(
       path: "/carillon.v1.NoticeService/DeleteSilence", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSilenceRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/silences/{silence}", body: "")],
-      since: 11, requestRules: MessageRules(442), responseRules: MessageRules(0))
+      since: 11, requestRules: MessageRules(455), responseRules: MessageRules(0))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice, listIncidents, acknowledgeIncident, createSilence, listSilences, deleteSilence]
   }
@@ -1386,50 +1433,50 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(444), responseRules: MessageRules(443))
+      since: 9, requestRules: MessageRules(457), responseRules: MessageRules(456))
     /// Returns a secret, without its value.
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(445), responseRules: MessageRules(443))
+      since: nil, requestRules: MessageRules(458), responseRules: MessageRules(456))
     /// Lists secrets, without their values.
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(446), responseRules: MessageRules(447))
+      since: nil, requestRules: MessageRules(459), responseRules: MessageRules(460))
     /// Updates a secret's value or its other fields.
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(448), responseRules: MessageRules(443))
+      since: 9, requestRules: MessageRules(461), responseRules: MessageRules(456))
     /// Deletes a secret. The response warns if the secret is still in use.
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(449), responseRules: MessageRules(450))
+      since: 9, requestRules: MessageRules(462), responseRules: MessageRules(463))
     /// Returns the encryption keys that the secrets need, and the keys that each node has in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(451), responseRules: MessageRules(452))
+      since: nil, requestRules: MessageRules(464), responseRules: MessageRules(465))
     /// Re-encrypts all values with another key from the key file. If the call is interrupted, repeat it.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(455), responseRules: MessageRules(456))
+      since: 9, requestRules: MessageRules(468), responseRules: MessageRules(469))
     /// Returns the secret values for a lease that the caller holds. Every call is audited, so idempotency
     /// keys are ignored.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(457), responseRules: MessageRules(458))
+      since: 9, requestRules: MessageRules(470), responseRules: MessageRules(471))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -1443,19 +1490,19 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(462), responseRules: MessageRules(460))
+      since: nil, requestRules: MessageRules(475), responseRules: MessageRules(473))
     /// Updates the settings.
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(463), responseRules: MessageRules(460))
+      since: 1, requestRules: MessageRules(476), responseRules: MessageRules(473))
     /// Lists the current settings and up to 100 earlier versions.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(464), responseRules: MessageRules(465))
+      since: nil, requestRules: MessageRules(477), responseRules: MessageRules(478))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

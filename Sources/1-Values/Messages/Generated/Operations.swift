@@ -332,7 +332,7 @@ public struct WaitOperationRequest: WireMessage {
 extension Operation: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation
   public static var typeName: String { "carillon.v1.Operation" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation()
   }
@@ -505,7 +505,7 @@ extension Operation: @unsafe ProtobufCBacked {
 extension Operation.FailedRun: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Operation__FailedRun
   public static var typeName: String { "carillon.v1.Operation.FailedRun" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation__failed_run()
   }
@@ -559,7 +559,7 @@ extension Operation.FailedRun: @unsafe ProtobufCBacked {
 extension GetOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_operation_request()
   }
@@ -598,7 +598,7 @@ extension GetOperationRequest: @unsafe ProtobufCBacked {
 extension ListOperationsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_request()
   }
@@ -650,7 +650,7 @@ extension ListOperationsRequest: @unsafe ProtobufCBacked {
 extension ListOperationsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_response()
   }
@@ -712,7 +712,7 @@ extension ListOperationsResponse: @unsafe ProtobufCBacked {
 extension CancelOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_operation_request()
   }
@@ -751,7 +751,7 @@ extension CancelOperationRequest: @unsafe ProtobufCBacked {
 extension WaitOperationRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__wait_operation_request()
   }

@@ -18,7 +18,8 @@ public struct Secret: WireMessage {
   /// Input only. The value, from 1 byte to 64 KiB.
   public var value: Bytes = []
   /// The modules whose jobs and hooks may use the secret. If the list is empty, all modules and all jobs
-  /// without a module may use it.
+  /// without a module may use it, apart from those of teams. A new secret named `TEAM/...` is limited to
+  /// that team by default.
   public var modules: [String] = []
   /// If true, no job may use the secret. It is then only for hooks and notifications.
   public var noJobs: Bool = false
@@ -326,7 +327,7 @@ public struct ResolveSecretsResponse: WireMessage {
 extension Secret: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
-  public static var rules: MessageRules { MessageRules(443) }
+  public static var rules: MessageRules { MessageRules(456) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret()
   }
@@ -449,7 +450,7 @@ extension Secret: @unsafe ProtobufCBacked {
 extension CreateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(444) }
+  public static var rules: MessageRules { MessageRules(457) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_secret_request()
   }
@@ -493,7 +494,7 @@ extension CreateSecretRequest: @unsafe ProtobufCBacked {
 extension GetSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretRequest
   public static var typeName: String { "carillon.v1.GetSecretRequest" }
-  public static var rules: MessageRules { MessageRules(445) }
+  public static var rules: MessageRules { MessageRules(458) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_request()
   }
@@ -532,7 +533,7 @@ extension GetSecretRequest: @unsafe ProtobufCBacked {
 extension ListSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(446) }
+  public static var rules: MessageRules { MessageRules(459) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -584,7 +585,7 @@ extension ListSecretsRequest: @unsafe ProtobufCBacked {
 extension ListSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(447) }
+  public static var rules: MessageRules { MessageRules(460) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -631,7 +632,7 @@ extension ListSecretsResponse: @unsafe ProtobufCBacked {
 extension UpdateSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(448) }
+  public static var rules: MessageRules { MessageRules(461) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -683,7 +684,7 @@ extension UpdateSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(449) }
+  public static var rules: MessageRules { MessageRules(462) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -728,7 +729,7 @@ extension DeleteSecretRequest: @unsafe ProtobufCBacked {
 extension DeleteSecretResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteSecretResponse
   public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
-  public static var rules: MessageRules { MessageRules(450) }
+  public static var rules: MessageRules { MessageRules(463) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_response()
   }
@@ -770,7 +771,7 @@ extension DeleteSecretResponse: @unsafe ProtobufCBacked {
 extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSecretKeysRequest
   public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
-  public static var rules: MessageRules { MessageRules(451) }
+  public static var rules: MessageRules { MessageRules(464) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_secret_keys_request()
   }
@@ -807,7 +808,7 @@ extension GetSecretKeysRequest: @unsafe ProtobufCBacked {
 extension SecretKeys: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys
   public static var typeName: String { "carillon.v1.SecretKeys" }
-  public static var rules: MessageRules { MessageRules(452) }
+  public static var rules: MessageRules { MessageRules(465) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys()
   }
@@ -865,7 +866,7 @@ extension SecretKeys: @unsafe ProtobufCBacked {
 extension SecretKeys.Key: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Key
   public static var typeName: String { "carillon.v1.SecretKeys.Key" }
-  public static var rules: MessageRules { MessageRules(453) }
+  public static var rules: MessageRules { MessageRules(466) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__key()
   }
@@ -910,7 +911,7 @@ extension SecretKeys.Key: @unsafe ProtobufCBacked {
 extension SecretKeys.Holder: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SecretKeys__Holder
   public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
-  public static var rules: MessageRules { MessageRules(454) }
+  public static var rules: MessageRules { MessageRules(467) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_keys__holder()
   }
@@ -965,7 +966,7 @@ extension SecretKeys.Holder: @unsafe ProtobufCBacked {
 extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyRequest
   public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
-  public static var rules: MessageRules { MessageRules(455) }
+  public static var rules: MessageRules { MessageRules(468) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_request()
   }
@@ -1007,7 +1008,7 @@ extension RotateSecretKeyRequest: @unsafe ProtobufCBacked {
 extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RotateSecretKeyResponse
   public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
-  public static var rules: MessageRules { MessageRules(456) }
+  public static var rules: MessageRules { MessageRules(469) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_response()
   }
@@ -1057,7 +1058,7 @@ extension RotateSecretKeyResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(457) }
+  public static var rules: MessageRules { MessageRules(470) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -1112,7 +1113,7 @@ extension ResolveSecretsRequest: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(458) }
+  public static var rules: MessageRules { MessageRules(471) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -1154,7 +1155,7 @@ extension ResolveSecretsResponse: @unsafe ProtobufCBacked {
 extension ResolveSecretsResponse.Value: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(459) }
+  public static var rules: MessageRules { MessageRules(472) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }

@@ -152,6 +152,10 @@ public struct Warning: WireMessage {
     case hostsDiffer
     /// A command may reboot its host, but the job does not expect that. The subject is the key to set.
     case rebootNotExpected
+    /// The last sync of a team's job files failed. The subject is the team.
+    case teamSyncFailed
+    /// The apply enables a job that somebody has disabled. The subject is that person.
+    case stopUndone
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -210,6 +214,8 @@ public struct Warning: WireMessage {
       case 102: self = .hostsOmitted
       case 103: self = .hostsDiffer
       case 104: self = .rebootNotExpected
+      case 105: self = .teamSyncFailed
+      case 106: self = .stopUndone
       default: self = .unrecognized(rawValue)
       }
     }
@@ -269,6 +275,8 @@ public struct Warning: WireMessage {
       case .hostsOmitted: 102
       case .hostsDiffer: 103
       case .rebootNotExpected: 104
+      case .teamSyncFailed: 105
+      case .stopUndone: 106
       case .unrecognized(let value): value
       }
     }
@@ -328,11 +336,13 @@ public struct Warning: WireMessage {
       case .hostsOmitted: "HOSTS_OMITTED"
       case .hostsDiffer: "HOSTS_DIFFER"
       case .rebootNotExpected: "REBOOT_NOT_EXPECTED"
+      case .teamSyncFailed: "TEAM_SYNC_FAILED"
+      case .stopUndone: "STOP_UNDONE"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone]
   }
 
   /// The kind of warning.
@@ -856,11 +866,18 @@ public struct Approval: WireMessage {
   /// Expire an execution that is still waiting for approval this long after its scheduled time. Default:
   /// never.
   public var expiresAfter: TimeSpan?
+  /// Let only these groups and people approve, such as group:company/leads. They also need a role that may
+  /// approve. Default: everybody with such a role.
+  public var approvers: [String] = []
+  /// Prevent the person who last changed what the job or one of its steps runs from approving it.
+  public var notEditor: Bool = false
 
-  public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: TimeSpan? = nil) {
+  public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: TimeSpan? = nil, approvers: [String] = [], notEditor: Bool = false) {
     self.by = by
     self.notSelf = notSelf
     self.expiresAfter = expiresAfter
+    self.approvers = approvers
+    self.notEditor = notEditor
   }
 
   public init() {}
@@ -2257,6 +2274,10 @@ extension Approval: @unsafe ProtobufCBacked {
     self.by = Access.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.by.rawValue))
     self.notSelf = unsafe c.pointee.not_self != 0
     if unsafe c.pointee.expires_after != nil { self.expiresAfter = try unsafe Reading.timeout(c.pointee.expires_after, "expires_after") }
+    if unsafe c.pointee.n_approvers > 0 {
+      self.approvers = try unsafe Reading.texts(c.pointee.n_approvers, c.pointee.approvers, "approvers")
+    }
+    self.notEditor = unsafe c.pointee.not_editor != 0
   }
 
   @inline(never)
@@ -2267,6 +2288,11 @@ extension Approval: @unsafe ProtobufCBacked {
     if let expiresAfter {
       unsafe c.pointee.expires_after = Writing.timeout(expiresAfter)
     }
+    if !approvers.isEmpty {
+      unsafe c.pointee.n_approvers = approvers.count
+      unsafe c.pointee.approvers = Writing.all(approvers)
+    }
+    unsafe c.pointee.not_editor = notEditor ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2274,6 +2300,8 @@ extension Approval: @unsafe ProtobufCBacked {
     writer.field("by", by)
     writer.field("notSelf", notSelf)
     writer.field("expiresAfter", expiresAfter)
+    writer.field("approvers", approvers)
+    writer.field("notEditor", notEditor)
     writer.endObject()
   }
 }

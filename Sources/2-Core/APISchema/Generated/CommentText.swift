@@ -30,9 +30,11 @@ extension Comments {
     carillon.v1.AccessService.CheckAccess Checks whether access control permits a call. It also works while access control is off.
     carillon.v1.AccessService.CreateBinding Grants a role to a principal.
     carillon.v1.AccessService.CreateIssuer Registers an OpenID Connect provider whose tokens the cluster trusts.
+    carillon.v1.AccessService.CreateTeam Creates a team with its module, its queue and its members' roles. If the module exists, the team is given the queues, pools, events, secrets and jobs that the module's jobs already use.
     carillon.v1.AccessService.CreateToken Creates a token for a principal, or registers the subject of a client certificate.
     carillon.v1.AccessService.DeleteBinding Deletes a role binding.
     carillon.v1.AccessService.DeleteIssuer Deletes an issuer, together with its sign-ins and the bindings of its users and groups.
+    carillon.v1.AccessService.DeleteTeam Deletes a team that has no jobs, together with its bindings. Its hosts no longer belong to it.
     carillon.v1.AccessService.DisableAccess Turns access control off. Tokens, bindings and audit events are kept.
     carillon.v1.AccessService.EnableAccess Turns access control on, and creates an admin with a token in the same atomic change.
     carillon.v1.AccessService.ExchangeToken Creates a short-lived token for the user that an issuer's signed token or authorization code identifies. The call needs no other credentials. It fails with PERMISSION_DENIED if no binding names the user or one of the user's groups.
@@ -40,17 +42,21 @@ extension Comments {
     carillon.v1.AccessService.GetDisplayNames Returns the names to show for principals, such as the creators of executions.
     carillon.v1.AccessService.GetIssuer Returns an issuer.
     carillon.v1.AccessService.GetSignInOptions Returns the issuers through which a browser can sign in. The call needs no credentials.
+    carillon.v1.AccessService.GetTeam Returns a team, with everything that its jobs can use.
     carillon.v1.AccessService.ListAuditEvents Lists audit events.
     carillon.v1.AccessService.ListBindings Lists role bindings.
     carillon.v1.AccessService.ListIssuers Lists issuers.
     carillon.v1.AccessService.ListPeople Lists the users who have signed in through an issuer, and the principals that are locked out.
+    carillon.v1.AccessService.ListTeams Lists the teams that the caller may see.
     carillon.v1.AccessService.ListTokens Lists tokens. Their secrets are never returned.
+    carillon.v1.AccessService.RecordSync Records how the sync of a team's job files ended, so that the team can read its errors. The team's syncers may call it too.
     carillon.v1.AccessService.RevokeToken Revokes one token, or all credentials and bindings of a principal.
     carillon.v1.AccessService.RotateToken Replaces a token's secret. The old secret remains valid during an overlap.
     carillon.v1.AccessService.SetLockOut Locks a principal out, or lets it in again. A lock-out revokes the principal's tokens and sign-ins, and suspends its roles.
     carillon.v1.AccessService.SignIn Creates a short-lived token for the caller's own principal, so that a browser does not have to store the caller's token. The new token expires after twelve hours, and no later than the token that created it.
     carillon.v1.AccessService.SignOut Revokes the caller's token, which must have been created by SignIn or ExchangeToken.
     carillon.v1.AccessService.UpdateIssuer Changes an issuer. A change of `url`, `client_id`, `audience`, `bound_claims` or `groups_claim` ends the issuer's sign-ins.
+    carillon.v1.AccessService.UpdateTeam Changes a team's members, or what it has been given.
     carillon.v1.AccessService.WhoAmI Returns the caller's principal and roles.
     carillon.v1.AccessStatus Whether access control is on.
     carillon.v1.AccessStatus.enabled Whether access control is on.
@@ -66,6 +72,7 @@ extension Comments {
     carillon.v1.AddHostRequest.connection How workers reach the host. Required.
     carillon.v1.AddHostRequest.host The name of the host. Required.
     carillon.v1.AddHostRequest.labels The host's labels, which placements select by.
+    carillon.v1.AddHostRequest.owners The teams that can use the host, as in AssignHost. If it is absent, they are unchanged.
     carillon.v1.AddHostRequest.replace If true, a host that has already been added is replaced. Otherwise the call fails with ALREADY_EXISTS, unless it would change nothing.
     carillon.v1.AddHostRequest.validate_only If true, the request is checked but nothing is changed or tested.
     carillon.v1.AddHostResponse.test_execution The ID of the execution that tests the connection.
@@ -125,13 +132,18 @@ extension Comments {
     carillon.v1.ApplyModuleResponse.warning_details The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.ApplyModuleResponse.warnings Human-readable warnings about the module.
     carillon.v1.Approval An approval rule. Each execution stays BLOCKED until somebody approves it. An empty message means that no approval is required.
+    carillon.v1.Approval.approvers Let only these groups and people approve, such as group:company/leads. They also need a role that may approve. Default: everybody with such a role.
     carillon.v1.Approval.by The role that may approve or reject an execution: `operator` or `admin`. Default: `operator`.
     carillon.v1.Approval.expires_after Expire an execution that is still waiting for approval this long after its scheduled time. Default: never.
+    carillon.v1.Approval.not_editor Prevent the person who last changed what the job or one of its steps runs from approving it.
     carillon.v1.Approval.not_self Prevent the person who requested an execution from approving it. Without access control, all callers count as one person.
     carillon.v1.ApprovalState The state of an execution's approval.
+    carillon.v1.ApprovalState.approvers The only groups and people who may approve, as the job specified them when the execution was created.
     carillon.v1.ApprovalState.by The principal that made the decision.
     carillon.v1.ApprovalState.decision The decision, or WAITING if there is none yet.
+    carillon.v1.ApprovalState.editors With `not_editor`, the job's last editor when the execution was created.
     carillon.v1.ApprovalState.expire_time When the execution expires if no decision has been made.
+    carillon.v1.ApprovalState.not_editor Whether the last editors of the job and its steps are barred from approving, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.not_self Whether requesters are barred from approving, as the job specified it when the execution was created.
     carillon.v1.ApprovalState.note The note that was given with the decision.
     carillon.v1.ApprovalState.requesters The principals that chose the execution's time or values, directly or through a schedule, a consumer, an event or an earlier execution.
@@ -142,6 +154,10 @@ extension Comments {
     carillon.v1.ApproveExecutionRequest.fingerprint The `fingerprint` of the plan that the approver saw. If it is set, the call fails unless the execution still has that plan.
     carillon.v1.ApproveExecutionRequest.note A note that is stored with the decision.
     carillon.v1.ApproveExecutionRequest.revision The `approval.revision` that the approver saw. The call fails if the execution has a different revision.
+    carillon.v1.AssignHostRequest.host The name of the host. Required.
+    carillon.v1.AssignHostRequest.owners The new owners. If it is absent or empty, no team can use the host.
+    carillon.v1.AssignHostRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.AssignHostResponse.warnings Human-readable warnings, such as the jobs that lose their last host.
     carillon.v1.Attempt One try of an execution on a worker.
     carillon.v1.Attempt.cpu_time The CPU time that the attempt used.
     carillon.v1.Attempt.duration The time from `start_time` to `end_time`.
@@ -198,7 +214,7 @@ extension Comments {
     carillon.v1.BackfillScheduleRequest.skip The ID of a `Skip` whose runs are started. Use this field instead of `range`.
     carillon.v1.BackfillScheduleRequest.stop_on_failure If true, the backfill starts no more runs after one has ended without completing. A schedule's `pause_on_failure` has the same effect.
     carillon.v1.BackfillScheduleRequest.validate_only If true, the request is checked but nothing is changed.
-    carillon.v1.Binding Grants a role to a principal. The role applies to a record only if the record matches each of `modules`, `names` and `queues` that is not empty.
+    carillon.v1.Binding Grants a role to a principal. The role applies to a record only if the record matches each of `team`, `modules`, `names` and `queues` that is not empty.
     carillon.v1.Binding.Quota Limits that each node enforces separately. 0 means no limit. If a principal has several bindings, the lowest limit applies.
     carillon.v1.Binding.Quota.bytes_per_second The maximum number of bytes per second that the principal may send.
     carillon.v1.Binding.Quota.calls_per_second The maximum number of calls per second.
@@ -215,6 +231,7 @@ extension Comments {
     carillon.v1.Binding.queues Limits the role to these queues.
     carillon.v1.Binding.quota Limits on the principal's use of the API.
     carillon.v1.Binding.role The role. Required.
+    carillon.v1.Binding.team Limits the role to what this team owns. The roles admin and backup cannot be limited to a team.
     carillon.v1.Binding.update_time Output only. When the binding was last changed.
     carillon.v1.Binding.version Output only. The version of the binding, which increases with each change.
     carillon.v1.BrowserLogin A request to make a program's token valid, which a user confirms at `CONSOLE_URL/login/ID`. It can be confirmed once, within ten minutes.
@@ -543,6 +560,8 @@ extension Comments {
     carillon.v1.CreateSecretRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateSilenceRequest.silence The silence to create.
     carillon.v1.CreateSilenceRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.CreateTeamRequest.team The team to create.
+    carillon.v1.CreateTeamRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.CreateTokenRequest.binding A binding to create together with the token. Either both are created, or neither.
     carillon.v1.CreateTokenRequest.lifetime How long the token is valid, at most ten years. The default is 90 days.
     carillon.v1.CreateTokenRequest.secret_hash The SHA-256 hash of a secret with at least 128 random bits, which the caller generates and keeps. Repeating the request does not create a second token. Leave it empty if `token.subject` is set.
@@ -597,6 +616,9 @@ extension Comments {
     carillon.v1.DeleteSecretRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.DeleteSecretResponse.warnings Human-readable warnings, such as the jobs that still use the secret.
     carillon.v1.DeleteSilenceRequest.silence The ID of the silence. Required.
+    carillon.v1.DeleteTeamRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.DeleteTeamRequest.team The name or ID of the team.
+    carillon.v1.DeleteTeamRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.Delivery One delivery of an event to a consumer.
     carillon.v1.Delivery.acknowledge_timeout The consumer's `acknowledge_timeout`. It tells a client when to extend the delivery, even if the client's clock differs from the cluster's.
     carillon.v1.Delivery.count The number of times that the event has been delivered, counting from 1. Released deliveries are not counted.
@@ -1113,6 +1135,7 @@ extension Comments {
     carillon.v1.GetStatusRequest.alerts If true, the response includes `alerts` and `alert_counts`, based on the state of the node that responds.
     carillon.v1.GetStatusRequest.local If true, the node reports only what it knows itself, without contacting the other nodes.
     carillon.v1.GetStatusRequest.omit_jobs If true, alerts about jobs are omitted, which saves a scan of all jobs. It applies only with `alerts`.
+    carillon.v1.GetTeamRequest.team The name or ID of the team.
     carillon.v1.GetWorkerRequest.worker A session ID or a worker's name. If several sessions have the name, it refers to the only one that is connected.
     carillon.v1.HandlerName A handler that a worker can run.
     carillon.v1.HandlerName.bundle The hash of the bundle that contains the handler.
@@ -1175,6 +1198,7 @@ extension Comments {
     carillon.v1.Host.labels The labels of the host's newest worker.
     carillon.v1.Host.maintenance Output only. The host's maintenance. It is absent while the host is in service.
     carillon.v1.Host.name The name of the host.
+    carillon.v1.Host.owners The teams that can use the host. It is absent if none can.
     carillon.v1.Host.running The number of attempts that the cluster considers to be running on the host.
     carillon.v1.Host.software_version The software version of the host's newest worker.
     carillon.v1.Host.state Whether the host is online.
@@ -1186,8 +1210,12 @@ extension Comments {
     carillon.v1.HostConnection.secret The secret with the private key, which the launcher receives and the command does not. If the secret is limited to modules, only their jobs run on the host.
     carillon.v1.HostConnection.users Up to 64 further accounts that a job or a step may choose as its `user`, or `*` for any. The launcher `ssh` switches to them with `sudo`.
     carillon.v1.HostConnection.worker_selector Selects the workers that may connect to the host, like `Placement.required`. By default, every worker that offers the launcher may.
+    carillon.v1.HostOwners The teams whose jobs may run on a host. Jobs that only the cluster's operators can change may run on every host.
+    carillon.v1.HostOwners.shared If true, every team can use the host. It cannot be combined with `teams`.
+    carillon.v1.HostOwners.teams The teams to which the host is given, at most 64.
     carillon.v1.HostService Reports which hosts are online or away.
     carillon.v1.HostService.AddHost Adds a host that workers reach through a launcher, or replaces its labels and connection. The cluster then tests the connection: call GetHost until `connection_test.execution` is empty.
+    carillon.v1.HostService.AssignHost Gives a host to teams, shares it with all teams, or takes it away from them. The host need not have joined yet. Attempts that are running there continue.
     carillon.v1.HostService.DrainHost Puts a host into maintenance, in which it gets no new work, even after a restart. For a host that is already in maintenance, it changes only the fields that the request sets.
     carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from future runs on multiple hosts. The host is listed again if it returns. Removing a host that was added with AddHost requires the admin role.
     carillon.v1.HostService.GetHost Returns a host.
@@ -1390,7 +1418,7 @@ extension Comments {
     carillon.v1.JobService Manages job definitions, and runs jobs on demand.
     carillon.v1.JobService.ApplyJobs Creates, updates and deletes several jobs atomically. With `validate_only`, it returns the differences without applying them.
     carillon.v1.JobService.CreateJob Creates a job.
-    carillon.v1.JobService.DeleteJob Deletes a job and its schedules. Its finished executions remain until retention deletes them.
+    carillon.v1.JobService.DeleteJob Deletes a job and its schedules. Its finished executions remain until retention deletes them. The operators of the job's team may call it too, unless the job has an approval rule.
     carillon.v1.JobService.DisableJob Disables a job. Its scheduled runs are skipped, its waiting executions keep waiting, and its running attempts continue.
     carillon.v1.JobService.EnableJob Enables a job, so that its executions can start.
     carillon.v1.JobService.ExecuteJob Runs a job now, and optionally waits for the result.
@@ -1490,6 +1518,8 @@ extension Comments {
     carillon.v1.Lease.run_outcome For a cleanup step and its parts, the outcome of the step's flow so far: COMPLETED, FAILED, TIMEOUT or CANCELLED.
     carillon.v1.Lease.schedule The name of the schedule that created the execution, if there is one.
     carillon.v1.Lease.secrets The secrets that the attempt receives. ResolveSecrets returns their values.
+    carillon.v1.Lease.started_by The principal that started or requeued the run. It is empty without access control, and if a schedule, an event, a boot or another job started the run.
+    carillon.v1.Lease.started_by_name The email address or name of that principal, if it is a user of an issuer, and otherwise the principal.
     carillon.v1.Lease.step The name of the step, if the execution is a step of a flow.
     carillon.v1.Lease.timeout The maximum duration of the attempt.
     carillon.v1.Lease.token The fencing token, which increases with every lease. Each report on the attempt must include it.
@@ -1737,6 +1767,12 @@ extension Comments {
     carillon.v1.ListSkipsRequest.schedule The schedule, given by ID, by `job/name`, or by name alone if that is unique. Required.
     carillon.v1.ListSkipsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListSkipsResponse.skips The ranges in this page.
+    carillon.v1.ListTeamsRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
+    carillon.v1.ListTeamsRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
+    carillon.v1.ListTeamsRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
+    carillon.v1.ListTeamsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.ListTeamsResponse.next_page_token The token for the next page. It is empty on the last page.
+    carillon.v1.ListTeamsResponse.teams The teams in this page.
     carillon.v1.ListTokensRequest.filter A filter expression in the style of AIP-160. An empty filter matches everything.
     carillon.v1.ListTokensRequest.order_by The sort order: `create_time desc` (the default) or `create_time asc`.
     carillon.v1.ListTokensRequest.page_size The maximum number of results in the page, at most 1,000. The default is 50.
@@ -1851,7 +1887,7 @@ extension Comments {
     carillon.v1.ModuleService Deploys and manages modules, stores their bundles, and receives the calls of their hooks.
     carillon.v1.ModuleService.ApplyModule Creates or updates a module from a manifest and a bundle, together with its jobs, schedules and listeners.
     carillon.v1.ModuleService.CallHook Publishes the event of one of a module's routes, with the request body as its payload.
-    carillon.v1.ModuleService.DeleteModule Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish.
+    carillon.v1.ModuleService.DeleteModule Deletes a disabled module and its jobs. Waiting executions are cancelled, and running ones finish. The operators of the module's team may call it too, unless one of its jobs has an approval rule.
     carillon.v1.ModuleService.DisableModule Disables a module. Running executions finish, and waiting ones stay until the module is enabled.
     carillon.v1.ModuleService.DownloadBundle Downloads a bundle in chunks.
     carillon.v1.ModuleService.EnableModule Enables a module, so that its jobs can run.
@@ -2007,6 +2043,7 @@ extension Comments {
     carillon.v1.Person.bindings The person's bindings, including those of the groups.
     carillon.v1.Person.display_name The email address or name that the issuer last reported.
     carillon.v1.Person.groups The person's groups that had a binding at the last sign-in.
+    carillon.v1.Person.left_behind Human-readable descriptions of the schedules and tokens that outlast the person's lock-out. Only SetLockOut sets this field.
     carillon.v1.Person.locked Whether the person is locked out.
     carillon.v1.Person.principal The person's principal.
     carillon.v1.Person.sign_in_time When the person last signed in through the issuer.
@@ -2129,6 +2166,8 @@ extension Comments {
     carillon.v1.RateLimit.key_pointer A JSON pointer to a key in the payload, such as /account. The rate limit applies to each key separately.	This field applies only to the rate limit of a job.
     carillon.v1.RateLimit.period The period of the rate limit. Default: 1s.
     carillon.v1.RateLimit.permits The number of starts in each period. A rate limit requires this field.
+    carillon.v1.RecordSyncRequest.sync How the sync ended.
+    carillon.v1.RecordSyncRequest.team The name of the team.
     carillon.v1.RefuseExecutionRequest.execution The ID of the execution.
     carillon.v1.RefuseExecutionRequest.note A note that is stored with the decision.
     carillon.v1.RejectRequest.consumer The name of the consumer.
@@ -2441,7 +2480,7 @@ extension Comments {
     carillon.v1.Secret.id Output only. The unique ID of the secret.
     carillon.v1.Secret.key Output only. The ID of the key that encrypts the value.
     carillon.v1.Secret.labels Labels for finding the secret in lists.
-    carillon.v1.Secret.modules The modules whose jobs and hooks may use the secret. If the list is empty, all modules and all jobs without a module may use it.
+    carillon.v1.Secret.modules The modules whose jobs and hooks may use the secret. If the list is empty, all modules and all jobs without a module may use it, apart from those of teams. A new secret named `TEAM/...` is limited to that team by default.
     carillon.v1.Secret.name The name of the secret. Required.
     carillon.v1.Secret.no_jobs If true, no job may use the secret. It is then only for hooks and notifications.
     carillon.v1.Secret.resolve_time Output only. When a worker last received the value, accurate to one minute.
@@ -2468,7 +2507,7 @@ extension Comments {
     carillon.v1.SecretReference.environment The name of the environment variable that holds the value.
     carillon.v1.SecretReference.file The name of the environment variable that holds the path of a file with the value.
     carillon.v1.SecretReference.name The name of the secret.
-    carillon.v1.SecretService Manages secrets and the keys that encrypt them, and passes their values to workers.
+    carillon.v1.SecretService Manages secrets and the keys that encrypt them, and passes their values to workers. A team's operators may create, read, update and delete the secrets named `TEAM/...` that are limited to its modules.
     carillon.v1.SecretService.CreateSecret Creates a secret.
     carillon.v1.SecretService.DeleteSecret Deletes a secret. The response warns if the secret is still in use.
     carillon.v1.SecretService.GetSecret Returns a secret, without its value.
@@ -2485,7 +2524,7 @@ extension Comments {
     carillon.v1.Selection.filter A filter expression in the style of AIP-160.
     carillon.v1.Selection.ids The IDs of the records, at most 1,000.
     carillon.v1.SetLockOutRequest.locked True locks the principal out, and false ends the lock-out.
-    carillon.v1.SetLockOutRequest.principal A principal, or the email address of exactly one person. Required.
+    carillon.v1.SetLockOutRequest.principal A principal, or an email address. Nobody can sign in with a locked address, even if it is new to the cluster. Required.
     carillon.v1.SetLogLevelRequest.expires_after How long the change lasts, at most 7 days. The default is one hour.
     carillon.v1.SetLogLevelRequest.label The part of the daemon whose level changes: `node`, `worker`, `gateway` or `daemon`. The default is all parts.
     carillon.v1.SetLogLevelRequest.level The log level, such as `debug`, `info` or `error`. Required.
@@ -2617,6 +2656,41 @@ extension Comments {
     carillon.v1.Target.wave The number of hosts that run the job at the same time. Each such group of hosts is a wave. Default: 0, which means all hosts.
     carillon.v1.Target.wave_pause The pause between the end of one wave and the start of the next.
     carillon.v1.Target.wave_percent The size of a wave as a percentage of the hosts, from 1 to 100. It is rounded up to whole hosts, and cannot be combined with a number of hosts.
+    carillon.v1.Team A group of people that shares the cluster with others. It owns every module, queue, pool, event and consumer whose name is the team's name, alone or followed by a dot, and the jobs of those modules. It also manages secrets named `TEAM/...`. Its jobs use nothing else, unless that is given to the team.
+    carillon.v1.Team.Reach What a team owns, and the shared hosts. Each list has at most 1,000 names.
+    carillon.v1.Team.Reach.jobs The team's jobs.
+    carillon.v1.Team.Reach.modules The team's modules.
+    carillon.v1.Team.Reach.pools The team's own pools.
+    carillon.v1.Team.Reach.queues The team's own queues.
+    carillon.v1.Team.Reach.secrets The secrets that are limited to the team's modules.
+    carillon.v1.Team.Reach.shared_hosts The hosts that every team can use.
+    carillon.v1.Team.Reach.workers The connected workers whose role names the team or one of its modules.
+    carillon.v1.Team.Sync How a sync of the team's job files ended.
+    carillon.v1.Team.Sync.commit The commit that was applied, at most 128 bytes.
+    carillon.v1.Team.Sync.error Why the sync failed, at most 4,096 bytes. It is empty after a successful sync.
+    carillon.v1.Team.Sync.time Output only. When the sync ended.
+    carillon.v1.Team.approvers The principals that have the approver role for the team. If there are any, the team's operators cannot approve its runs.
+    carillon.v1.Team.create_time Output only. When the team was created.
+    carillon.v1.Team.creator Output only. The principal that created the team.
+    carillon.v1.Team.description A description of the team.
+    carillon.v1.Team.emits Patterns of the events outside the team that its jobs and hooks may emit.
+    carillon.v1.Team.hosts The hosts that are given to the team.
+    carillon.v1.Team.id Output only. The unique ID of the team.
+    carillon.v1.Team.jobs The jobs outside the team that its steps and handlers may start.
+    carillon.v1.Team.labels Labels for finding the team in lists.
+    carillon.v1.Team.last_sync Output only. The last sync of the team's job files.
+    carillon.v1.Team.listens Patterns of the events outside the team that its jobs may listen to.
+    carillon.v1.Team.name The name of the team: at most 32 lower-case letters, digits, dashes and underscores. Required.
+    carillon.v1.Team.operators The principals that have the operator role for the team. If the cluster has only one issuer, `group:NAME` means that issuer's group.
+    carillon.v1.Team.pools The pools outside the team that its jobs may claim.
+    carillon.v1.Team.queues The queues outside the team that its jobs may use.
+    carillon.v1.Team.reach Output only. What the team can use besides what it was given. Only GetTeam sets this field.
+    carillon.v1.Team.secrets The secrets without `modules` that the team's jobs and hooks may use.
+    carillon.v1.Team.syncers The principals that may sync the team's job files, whose owner is `team/NAME`.
+    carillon.v1.Team.update_time Output only. When the team was last changed.
+    carillon.v1.Team.version Output only. The version of the team, which increases with each update.
+    carillon.v1.Team.viewers The principals that have the viewer role for the team.
+    carillon.v1.Team.warnings Output only. Human-readable warnings about the team or the request.
     carillon.v1.TestNoticeRequest.recipient An email address, or the name of a channel. Required.
     carillon.v1.TestNoticeResponse.message_id The ID of the message that was sent.
     carillon.v1.TimeRange A time range from `start_time` (inclusive) to `end_time` (exclusive).
@@ -2735,6 +2809,10 @@ extension Comments {
     carillon.v1.UpdateSettingsRequest.settings The new settings.
     carillon.v1.UpdateSettingsRequest.update_mask The settings to update. An empty mask replaces all settings.
     carillon.v1.UpdateSettingsRequest.validate_only If true, the request is checked but nothing is changed.
+    carillon.v1.UpdateTeamRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
+    carillon.v1.UpdateTeamRequest.team The new definition. Its `name` identifies the team.
+    carillon.v1.UpdateTeamRequest.update_mask The fields to update. An empty mask replaces the whole resource.
+    carillon.v1.UpdateTeamRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.UpdateZonesRequest.bundle The encoded time zone data. If it is empty, the leader reads the data from its own system.
     carillon.v1.UpdateZonesRequest.force If true, data of an older release than the current one is accepted.
     carillon.v1.UpdateZonesRequest.validate_only If true, the request is checked but nothing is changed.

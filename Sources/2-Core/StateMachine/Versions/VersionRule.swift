@@ -394,6 +394,18 @@ public struct VersionRule: Sendable {
   public static let oneHostPerMachine = VersionRule(since: .v12)
   /// A launcher can report that it was interrupted from outside.
   public static let outsideInterruptions = VersionRule(since: .v12)
+  /// Teams exist. Holds, a run's hosts, a manifest's schedules and new jobs of a synced set follow the
+  /// rights of whoever causes them.
+  public static let teams = VersionRule(since: .v12)
+  /// Only the listeners whose filters match count against the limit, and each one beyond it alerts.
+  public static let matchingListeners = VersionRule(since: .v12)
+  /// An approval can name its approvers, and can exclude the last editor, whom each job records.
+  public static let namedApprovers = VersionRule(since: .v12)
+  /// ID tokens are ordered by their own times, an unknown address can be locked out, a revocation covers
+  /// all issuers of a provider, and their admins may create tokens for workers.
+  public static let providerTimes = VersionRule(since: .v12)
+  /// An audit record never holds a job's unmasked definition.
+  public static let maskedAuditRecords = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -134,6 +134,9 @@ class Context(Generic[Payload, Config]):
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.run = env.get("CARILLON_RUN")
+        #: The principal that started the run, and its address or name. None if no caller started it.
+        self.started_by = env.get("CARILLON_STARTED_BY")
+        self.started_by_name = env.get("CARILLON_STARTED_BY_NAME")
         self.workspace = env.get("CARILLON_WORKSPACE")
         self.step = env.get("CARILLON_STEP")
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.

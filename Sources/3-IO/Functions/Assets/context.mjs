@@ -100,6 +100,8 @@ function readFlow() {
   return {
     parent: env.CARILLON_PARENT ?? null,
     run: env.CARILLON_RUN ?? null,
+    startedBy: env.CARILLON_STARTED_BY ?? null,
+    startedByName: env.CARILLON_STARTED_BY_NAME ?? null,
     workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,

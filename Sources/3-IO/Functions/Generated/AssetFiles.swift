@@ -107,6 +107,10 @@ declare module "carillon-handler" {
     isLastAttempt: boolean;
     /** The error of the previous attempt, or empty if there is none. */
     lastError: string;
+    /** The principal that started the run, or null if no person or token did. */
+    startedBy: string | null;
+    /** That principal's email address or name. */
+    startedByName: string | null;
     /** The W3C trace context, or empty if there is none. */
     traceparent: string;
     /** The fencing token of this attempt, a 64-bit number in decimal. */
@@ -278,6 +282,9 @@ class Context(Generic[Payload, Config]):
         #: The parent execution's ID if this is a step, a per-host run or a child. Otherwise None.
         self.parent = env.get("CARILLON_PARENT")
         self.run = env.get("CARILLON_RUN")
+        #: The principal that started the run, and its address or name. None if no caller started it.
+        self.started_by = env.get("CARILLON_STARTED_BY")
+        self.started_by_name = env.get("CARILLON_STARTED_BY_NAME")
         self.workspace = env.get("CARILLON_WORKSPACE")
         self.step = env.get("CARILLON_STEP")
         #: The host that this execution runs for in a run on many hosts, and otherwise the worker's host.
@@ -1933,6 +1940,8 @@ function readFlow() {
   return {
     parent: env.CARILLON_PARENT ?? null,
     run: env.CARILLON_RUN ?? null,
+    startedBy: env.CARILLON_STARTED_BY ?? null,
+    startedByName: env.CARILLON_STARTED_BY_NAME ?? null,
     workspace: env.CARILLON_WORKSPACE ?? null,
     step: env.CARILLON_STEP ?? null,
     host: env.CARILLON_HOST,

@@ -63,6 +63,8 @@ extension FormRow<Job> {
     case "payload_schema": json(for: info, \.payloadSchema)
     case "approval.not_self": checkbox(for: info, \.approval.orEmpty.notSelf)
     case "approval.expires_after": duration(for: info, \.approval.orEmpty.expiresAfter)
+    case "approval.approvers": texts(for: info, \.approval.orEmpty.approvers)
+    case "approval.not_editor": checkbox(for: info, \.approval.orEmpty.notEditor)
     case "retention.completed.age": duration(for: info, \.retention.orEmpty.completed.orEmpty.age)
     case "retention.completed.count": number(for: info, \.retention.orEmpty.completed.orEmpty.count)
     case "retention.completed.bytes": size(for: info, \.retention.orEmpty.completed.orEmpty.bytes)

@@ -34,6 +34,7 @@ public struct Permission: Sendable {
     if isClusterWide ? rights.hasEverywhere(role) : rights.has(role) { return nil }
     if admitsRunners, rights.isRunner { return nil }
     if let other = Access.Role.specialist(for: method), rights.has(other) { return nil }
+    if rights.operatesTeam, Access.Role.isOpenToTeams(method) { return nil }
     return Denial(principal, rights, method: method, needs: role)
   }
 }

@@ -37,8 +37,8 @@ extension Node {
   }
 
   /// The workers that are finishing their executions and accept no new ones.
-  public var drainingWorkers: [String] {
-    replicaBox?.read { $0.machine.allSessions.filter(\.isDraining).map(\.name) } ?? []
+  public var drainingWorkers: [(session: RecordID, name: String)] {
+    replicaBox?.read { $0.machine.allSessions.filter(\.isDraining).map { ($0.id, $0.name) } } ?? []
   }
 
   /// The leases that a session holds, in the order in which they were granted.

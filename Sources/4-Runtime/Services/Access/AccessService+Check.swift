@@ -49,6 +49,13 @@ extension AccessService {
     {
       (grant, denial) = (own, nil)
     }
+    if Access.Role.isOpenToTeams(method.name), denial != nil || grant == nil,
+      let own = node.readMachine({
+        $0.teamGrant(of: rights, method: String(method.name), named: request.resource)
+      })
+    {
+      (grant, denial) = (own, nil)
+    }
     return CheckAccessResponse(
       allowed: denial == nil, binding: denial == nil ? grant?.binding ?? "" : "",
       reason: denial?.sentence ?? "", accessEnabled: node.access.isOn)

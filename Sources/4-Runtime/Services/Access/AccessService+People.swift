@@ -10,10 +10,7 @@ extension AccessService {
     typealias Method = Methods.AccessService
     context.registerWrite(&router, Method.setLockOut) { (call) throws(Failure) in
       var request = try SetLockOutRequest(decoding: call.request)
-      request.principal = try principal(named: request.principal)
-      if !node.access.person(request.principal).locked {
-        try refuseAddress(request.principal, "principal")
-      }
+      request.principal = try principal(toLock: request.principal)
       return Command(
         try context.header(.setLockOut, call, Method.setLockOut), body: request.encoded())
     }
@@ -30,6 +27,16 @@ extension AccessService {
       let names = DisplayNames(names: node.access.shownNames(of: principals, to: caller))
       call.respond(names.encoded(), at: node.appliedPosition)
     }
+  }
+
+  /// An address that nobody has signed in with is locked out under a name of its own.
+  private func principal(toLock text: String) throws(Failure) -> String {
+    let (name, address) = (try principal(named: text), AccessTable.principal(ofAddress: text))
+    if node.access.person(address).locked { return address }
+    if node.access.person(name).locked { return name }
+    try refuseAddress(name, "principal")
+    let isNew = name.contains("@") && ExternalPrincipal(name) == nil && !name.hasPrefix("address:")
+    return isNew && node.machineVersion.follows(.providerTimes) ? address : name
   }
 
   /// Returns the principal of the person with an email address. Other text is returned unchanged.

@@ -62,6 +62,7 @@ struct AccessService {
     node.serve(into: &router, Method.enableAccess, .write) { enable($0) }
     registerIssuers(into: &router)
     registerPeople(into: &router)
+    registerTeams(into: &router)
     registerCurrent(&router, Method.getAccessReport) { report(to: $0) }
     registerCurrent(&router, Method.whoAmI) { call in
       call.respond(node.identity(of: call).encoded(), at: node.appliedPosition)

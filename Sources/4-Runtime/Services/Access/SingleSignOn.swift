@@ -113,49 +113,75 @@ struct SingleSignOn {
       node.auditRejectedSignIn(call, of: names.joined(separator: " "))
       return reject(users, isFresh: !request.code.isEmpty, header, call)
     }
+    let isFresh = !request.code.isEmpty
     var header = header
     header.principal = user.principal
     var command = ExchangeTokenCommand(
       issuer: user.issuer.id, issuerVersion: user.issuer.version, displayName: user.displayName,
       groups: access.bound(among: user.groups), secretHash: request.secretHash)
-    if request.code.isEmpty, node.machineVersion.follows(.people) { command.issued = user.issued }
+    if !isFresh, node.machineVersion.follows(.people) { command.issued = user.issued }
+    if isFresh { command.fetched = time(of: user) }
     // Apply checks this too, but a rejected user must not be able to fill the log.
-    do {
+    do throws(Refusal) {
       try access.checkAdmission(of: user.principal, issued: command.issued ?? .distantFuture)
+      try access.checkAdmission(
+        of: AccessTable.principal(ofAddress: user.displayName), issued: .distantFuture)
+      if !user.statesGroups(isFresh: isFresh), access.hasPersonalToken(user.principal),
+        !access.person(user.principal).groups.isEmpty
+      {
+        throw Refusal.signIn(.groupsMissing)
+      }
     } catch {
       node.auditRejectedSignIn(call, of: "\(user.principal) \(user.displayName)")
       return call.fail(error.clientFailure, at: node.appliedPosition)
     }
+    // The token may also show that the same person has lost the groups of the provider's other issuer.
+    let others = users.filter { access.bound(among: [$0.principal] + $0.groups).isEmpty }
+    for demotion in demotions(of: others, isFresh: isFresh, header) {
+      node.submit(demotion, for: nil) { _ in }
+    }
     context.submit(Command(header, body: command.encoded()), call)
   }
 
-  /// Rejects a user without a role. Tokens from an earlier sign-in must not keep the groups that the
-  /// provider has just shown to be gone.
-  /// - Parameter isFresh: whether the leader has fetched the token and the userinfo itself.
+  /// Returns the time of a user's ID token, if it has one and the cluster can store it.
+  private func time(of user: VerifiedUser) -> Instant? {
+    node.machineVersion.follows(.providerTimes) && user.issued > .epoch ? user.issued : nil
+  }
+
+  /// Rejects a user without a role, once the earlier sign-ins have lost their groups too.
   private func reject(
     _ users: [VerifiedUser], isFresh: Bool, _ header: CommandHeader, _ call: NodeCall
   ) {
-    let (access, failure) = (node.access, users[0].missingBinding)
-    let demoted = users.filter { user in
+    let (commands, failure) = (
+      demotions(of: users, isFresh: isFresh, header), users[0].missingBinding
+    )
+    guard let last = commands.last else { return call.fail(failure, at: node.appliedPosition) }
+    for command in commands.dropLast() { node.submit(command, for: nil) { _ in } }
+    node.submit(last, for: call) { call.fail(failure, at: $0.position) }
+  }
+
+  /// Returns the commands that take away the groups that the provider has just shown to be gone.
+  /// - Parameter isFresh: whether the leader has fetched the token and the userinfo itself.
+  private func demotions(of users: [VerifiedUser], isFresh: Bool, _ header: CommandHeader)
+    -> [Command]
+  {
+    guard node.machineVersion.follows(.people) else { return [] }
+    let access = node.access
+    return users.compactMap { user in
       let known = access.person(user.principal)
+      let last = access.lastTokenTime(of: user.principal) ?? known.signInTime ?? .epoch
       // An ID token's time is in whole seconds.
-      let isNewer = user.issued + .seconds(1) > known.signInTime ?? .epoch
-      return !known.groups.isEmpty && user.statesGroups(isFresh: isFresh) && (isFresh || isNewer)
-        && (try? access.checkAdmission(of: user.principal, issued: .distantFuture)) != nil
-    }
-    guard !demoted.isEmpty, node.machineVersion.follows(.people) else {
-      return call.fail(failure, at: node.appliedPosition)
-    }
-    var header = header
-    for user in demoted {
+      guard !known.groups.isEmpty, user.statesGroups(isFresh: isFresh),
+        isFresh || user.issued + .seconds(1) > last,
+        (try? access.checkAdmission(of: user.principal, issued: .distantFuture)) != nil
+      else { return nil }
+      var header = header
       (header.principal, header.idempotency) = (user.principal, nil)
-      let isLast = user.principal == demoted.last?.principal
-      let command = ExchangeTokenCommand(
+      var command = ExchangeTokenCommand(
         issuer: user.issuer.id, issuerVersion: user.issuer.version, displayName: user.displayName,
         groups: [], secretHash: [])
-      node.submit(Command(header, body: command.encoded()), for: isLast ? call : nil) {
-        if isLast { call.fail(failure, at: $0.position) }
-      }
+      command.fetched = time(of: user)
+      return Command(header, body: command.encoded())
     }
   }
 

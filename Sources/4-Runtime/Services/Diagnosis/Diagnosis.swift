@@ -65,6 +65,7 @@ struct Diagnosis {
     var facts = ownFacts()
     facts.notifications = node.readMachine { $0.notificationStatistics } ?? NotificationStatistics()
     facts.alerts = node.readMachine { [now = facts.now] in $0.alerts(at: now) }
+    facts.sharing = node.readMachine { $0.hostSharing } ?? HostSharing()
     if node.machineVersion.follows(.operators) {
       facts.alerting = node.readMachine { machine in
         Facts.Alerting(

@@ -91,6 +91,7 @@ struct Facts {
   var alerts: AlertReport?
   /// Nil until the cluster supports operators.
   var alerting: Alerting?
+  var sharing = HostSharing()
   var trial = WorkerTrial()
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?

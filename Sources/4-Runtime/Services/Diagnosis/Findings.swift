@@ -21,7 +21,7 @@ struct Findings {
       starts?.of("", "starts"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
       notifications?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
-      authors?.of("", "authors"), bucket?.of("", "bucket"),
+      authors?.of("", "authors"), teams?.of("", "teams"), bucket?.of("", "bucket"),
       backup?.of("", "backup"), operators?.of("", "operators"), heartbeat?.of("", "heartbeat"),
     ]
     for member in facts.members {

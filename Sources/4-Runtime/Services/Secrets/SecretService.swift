@@ -79,13 +79,12 @@ struct SecretService {
     let repeated = headers.first { call.repeats($0.idempotency) }
     let wasOpen = node.readMachine { $0.isAdminOnly(secret: secret.name) } == false
     node.submit(Command(repeated ?? headers[0], body: request.encoded()), for: call) { answer in
-      call.finish(
-        answer.with(AnswerWarnings(warnings(about: secret, wasOpen: wasOpen), in: \Secret.warnings))
-      )
+      let texts = warnings(about: secret, wasOpen: wasOpen, for: call.requester.principal.name)
+      call.finish(answer.with(AnswerWarnings(texts, in: \Secret.warnings)))
     }
   }
 
-  private func warnings(about secret: Secret, wasOpen: Bool) -> [String] {
+  private func warnings(about secret: Secret, wasOpen: Bool, for caller: String) -> [String] {
     var warnings: [String] = []
     if wasOpen, secret.adminOnly {
       warnings.append(
@@ -102,7 +101,8 @@ struct SecretService {
         """)
     }
     let users = node.readMachine {
-      $0.sealedSecret(named: secret.name) == nil ? nil : $0.users(ofSecret: secret.name)
+      $0.sealedSecret(named: secret.name) == nil
+        ? nil : $0.users(ofSecret: secret.name, for: caller)
     }
     if let refused = users?.filter(\.isRefused).map(\.user), !refused.isEmpty {
       warnings.append(
@@ -116,7 +116,8 @@ struct SecretService {
 
   private func delete(_ call: NodeCall) throws(Failure) {
     let name = try DeleteSecretRequest(decoding: call.request).secret
-    let users = node.readMachine { $0.users(ofSecret: name).map(\.user) } ?? []
+    let caller = call.requester.principal.name
+    let users = node.readMachine { $0.users(ofSecret: name, for: caller).map(\.user) } ?? []
     let warnings =
       users.isEmpty
       ? [] : ["the secret is used by \(Findings.list(users)), which will fail without it"]

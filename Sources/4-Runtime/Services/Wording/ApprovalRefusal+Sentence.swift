@@ -14,6 +14,20 @@ extension ApprovalRefusal {
       '\(principal)' requested this execution, and its job forbids self-approval \
       (approval.not_self): someone else must approve it
       """
+    case .editor:
+      """
+      '\(principal)' last changed what this execution runs, and its job forbids approval by that person \
+      (approval.not_editor): someone else must approve it
+      """
+    case .notListed:
+      """
+      '\(principal)' is not among the approvers that the job names (approval.approvers): one of them \
+      must approve it
+      """
+    case .notTeamApprover:
+      """
+      the job's team has approvers, and '\(principal)' is not among them: one of them must approve it
+      """
     case .anonymous:
       """
       this job forbids self-approval (approval.not_self), but without access control every \

@@ -54,8 +54,24 @@ extension Denial {
     case .stepOutsideSet:
       "a step that runs job '\(name)' from outside this set requires the operator role for it"
     case .moduleNotGranted:
-      "attaching job '\(name)' to a module requires a syncer role that names the module"
-    case .ownerChange: "moving job '\(name)' into or out of a synced set requires the admin role"
+      """
+      syncing job '\(name)' requires a syncer role that names its module (clusterctl access grant \
+      \(principal) syncer --owner \(rights.grants.first { $0.role == .syncer }?.owner ?? "OWNER") \
+      --module MODULE)
+      """
+    case .furtherHost:
+      """
+      the job's placement does not include host '\(name)', so running it there requires permission to \
+      change that placement
+      """
+    case .teamSecret:
+      """
+      managing secret '\(name)' requires the admin role, because a team manages only the secrets that \
+      are named TEAM/NAME and limited to its own modules
+      """
+    case .approvedJob: "deleting a job that has an approval rule requires the admin role"
+    case .ownerChange:
+      "adding job '\(name)' to a synced set, or removing it, requires the admin role"
     case .adminOnlyModule:
       "module '\(name)' has an admin-only secret, so changing it or its jobs requires the admin role"
     }
@@ -91,6 +107,9 @@ extension Denial {
     case "AcknowledgeIncident": "acknowledging this incident"
     case "CreateSilence", "DeleteSilence": "managing this silence"
     case "SaveSnapshot": "taking a backup"
+    case "RecordSync": "recording a team's sync"
+    case "CreateTeam", "UpdateTeam", "DeleteTeam": "managing teams"
+    case "AssignHost": "giving a host to teams"
     case "PublishEvents": "publishing events"
     case "CallHook": "calling this hook"
     case "asking for others": "checking another principal's access"
@@ -118,6 +137,7 @@ extension AccessGrant {
       case .worker: "run handlers"
       default: "view jobs"
       }
+    if !team.isEmpty, role != .syncer { text += " of team \(team)" }
     for (words, list) in [("named", names), ("of module", modules), ("in queue", queues)]
     where !list.isEmpty {
       text += " \(words) \(list.prefix(4).joined(separator: " or "))\(list.count > 4 ? " …" : "")"

@@ -21,6 +21,7 @@ extension Refusal {
     case .flow(let refusal): refusal.sentence
     case .gate(let refusal): refusal.sentence
     case .secret(let refusal): refusal.sentence
+    case .team(let refusal): refusal.sentence
     case .calendar(let refusal): refusal.sentence
     case .host(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence
@@ -224,6 +225,8 @@ extension Refusal {
       \(kind.name) \(quoted(name)) not found: run 'clusterctl \(kind.name) list' to see the \
       available names
       """
+    case .unknownReference(_, .team, let name):
+      "team \(quoted(name)) not found: an admin can create it with 'clusterctl team create'"
     case .unknownReference(_, .calendar, let name):
       "calendar \(quoted(name)) not found: create it with 'clusterctl calendar create'"
     case .unknownReference(_, .pool, let name):
@@ -394,7 +397,7 @@ extension Refusal {
     case .tooManyListeners(let event, let count):
       """
       too many listeners (\(count)) match event \(quoted(event)): remove some, or narrow their \
-      patterns
+      patterns or filters
       """
     case .filtersTooCostly:
       """

@@ -33,6 +33,11 @@ extension Refusal.SignInRule {
       """
     case .loginEnded:
       "this code has expired or has already been used: run 'clusterctl login --browser' again"
+    case .groupsMissing:
+      """
+      this ID token does not list your groups, so your personal tokens would lose their roles: use \
+      'clusterctl login --browser', or ask the provider for a token with the groups claim
+      """
     case .tooManyLogins: "too many logins were confirmed recently: try again in ten minutes"
     case .notRotatable:
       "a sign-in cannot be rotated: rotate the token that was used to sign in instead"

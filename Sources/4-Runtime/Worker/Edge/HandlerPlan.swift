@@ -237,6 +237,8 @@ struct HandlerPlan: Sendable {
     set("CARILLON_REQUEUED_FROM", lease.requeuedFrom)
     set("CARILLON_PARENT", lease.parent)
     set("CARILLON_RUN", lease.run)
+    set("CARILLON_STARTED_BY", lease.startedBy)
+    set("CARILLON_STARTED_BY_NAME", lease.startedByName)
     set("CARILLON_STEP", lease.step)
     // Only the cluster can set this variable, which it does for a command on another host.
     let named = launch.environment.last { $0.key == Lease.hostVariable }?.value

@@ -61,6 +61,8 @@ async function readInputs(start, caller, signal) {
     maxAttempts: lease.maxAttempts,
     isLastAttempt: lease.attempt - lease.uncountedAttempts >= lease.maxAttempts,
     lastError: lease.lastError,
+    startedBy: lease.startedBy || null,
+    startedByName: lease.startedByName || null,
     traceparent: lease.trace?.traceparent ?? "",
     token: lease.token,
     due: /** @type {Date} */ (lease.due?.dueTime),

@@ -49,7 +49,9 @@ class Runner:
     def perform(self, attempt: Attempt) -> api.WorkRequest:
         lease = attempt.lease
         try:
-            function, types = self.handlers.get((lease.module, lease.handler), (None, ()))
+            # For a team's worker, the cluster puts handlers without a module into the team's library module.
+            module = lease.module if (lease.module, lease.handler) in self.handlers else ""
+            function, types = self.handlers.get((module, lease.handler), (None, ()))
             if function is None:
                 raise LookupError(f"this worker has no handler {lease.handler!r}")
             secrets = self._secrets(attempt)

@@ -105,6 +105,8 @@ class Warning(_Message):
     HOSTS_OMITTED: _b.int
     HOSTS_DIFFER: _b.int
     REBOOT_NOT_EXPECTED: _b.int
+    TEAM_SYNC_FAILED: _b.int
+    STOP_UNDONE: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -275,10 +277,14 @@ class Approval(_Message):
     by: _b.int
     not_self: _b.bool
     expires_after: _duration.Duration
+    approvers: _containers.RepeatedScalarFieldContainer[_b.str]
+    not_editor: _b.bool
     def __init__(_self, *,
         by: _b.int | _b.str | None = ...,
         not_self: _b.bool | None = ...,
         expires_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        approvers: _t.Iterable[_b.str] | None = ...,
+        not_editor: _b.bool | None = ...,
     ) -> None: ...
 class Retention(_Message):
     class Rule(_Message):
@@ -586,6 +592,7 @@ class Binding(_Message):
     queues: _containers.RepeatedScalarFieldContainer[_b.str]
     quota: _api.Binding.Quota
     owner: _b.str
+    team: _b.str
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     creator: _b.str
@@ -600,6 +607,7 @@ class Binding(_Message):
         queues: _t.Iterable[_b.str] | None = ...,
         quota: _api.Binding.Quota | _b.dict[_b.str, _t.Any] | None = ...,
         owner: _b.str | None = ...,
+        team: _b.str | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
@@ -771,6 +779,7 @@ class Person(_Message):
     bindings: _containers.RepeatedCompositeFieldContainer[_api.Binding]
     sign_in_time: _timestamp.Timestamp
     locked: _b.bool
+    left_behind: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         principal: _b.str | None = ...,
         display_name: _b.str | None = ...,
@@ -778,6 +787,7 @@ class Person(_Message):
         bindings: _t.Iterable[_api.Binding | _b.dict[_b.str, _t.Any]] | None = ...,
         sign_in_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         locked: _b.bool | None = ...,
+        left_behind: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class SetLockOutRequest(_Message):
     principal: _b.str
@@ -978,6 +988,136 @@ class ListAuditEventsResponse(_Message):
         events: _t.Iterable[_api.AuditEvent | _b.dict[_b.str, _t.Any]] | None = ...,
         next_page_token: _b.str | None = ...,
         note: _api.ListNote | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class Team(_Message):
+    class Sync(_Message):
+        time: _timestamp.Timestamp
+        commit: _b.str
+        error: _b.str
+        def __init__(_self, *,
+            time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+            commit: _b.str | None = ...,
+            error: _b.str | None = ...,
+        ) -> None: ...
+    class Reach(_Message):
+        modules: _containers.RepeatedScalarFieldContainer[_b.str]
+        queues: _containers.RepeatedScalarFieldContainer[_b.str]
+        pools: _containers.RepeatedScalarFieldContainer[_b.str]
+        secrets: _containers.RepeatedScalarFieldContainer[_b.str]
+        shared_hosts: _containers.RepeatedScalarFieldContainer[_b.str]
+        workers: _containers.RepeatedScalarFieldContainer[_b.str]
+        jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+        def __init__(_self, *,
+            modules: _t.Iterable[_b.str] | None = ...,
+            queues: _t.Iterable[_b.str] | None = ...,
+            pools: _t.Iterable[_b.str] | None = ...,
+            secrets: _t.Iterable[_b.str] | None = ...,
+            shared_hosts: _t.Iterable[_b.str] | None = ...,
+            workers: _t.Iterable[_b.str] | None = ...,
+            jobs: _t.Iterable[_b.str] | None = ...,
+        ) -> None: ...
+    name: _b.str
+    id: _b.str
+    version: _b.int
+    description: _b.str
+    operators: _containers.RepeatedScalarFieldContainer[_b.str]
+    approvers: _containers.RepeatedScalarFieldContainer[_b.str]
+    viewers: _containers.RepeatedScalarFieldContainer[_b.str]
+    syncers: _containers.RepeatedScalarFieldContainer[_b.str]
+    hosts: _containers.RepeatedScalarFieldContainer[_b.str]
+    queues: _containers.RepeatedScalarFieldContainer[_b.str]
+    pools: _containers.RepeatedScalarFieldContainer[_b.str]
+    listens: _containers.RepeatedScalarFieldContainer[_b.str]
+    emits: _containers.RepeatedScalarFieldContainer[_b.str]
+    secrets: _containers.RepeatedScalarFieldContainer[_b.str]
+    jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+    create_time: _timestamp.Timestamp
+    update_time: _timestamp.Timestamp
+    labels: _t.MutableMapping[_b.str, _b.str]
+    creator: _b.str
+    last_sync: _api.Team.Sync
+    reach: _api.Team.Reach
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        name: _b.str | None = ...,
+        id: _b.str | None = ...,
+        version: _b.int | None = ...,
+        description: _b.str | None = ...,
+        operators: _t.Iterable[_b.str] | None = ...,
+        approvers: _t.Iterable[_b.str] | None = ...,
+        viewers: _t.Iterable[_b.str] | None = ...,
+        syncers: _t.Iterable[_b.str] | None = ...,
+        hosts: _t.Iterable[_b.str] | None = ...,
+        queues: _t.Iterable[_b.str] | None = ...,
+        pools: _t.Iterable[_b.str] | None = ...,
+        listens: _t.Iterable[_b.str] | None = ...,
+        emits: _t.Iterable[_b.str] | None = ...,
+        secrets: _t.Iterable[_b.str] | None = ...,
+        jobs: _t.Iterable[_b.str] | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+        creator: _b.str | None = ...,
+        last_sync: _api.Team.Sync | _b.dict[_b.str, _t.Any] | None = ...,
+        reach: _api.Team.Reach | _b.dict[_b.str, _t.Any] | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+class CreateTeamRequest(_Message):
+    team: _api.Team
+    validate_only: _b.bool
+    def __init__(_self, *,
+        team: _api.Team | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class GetTeamRequest(_Message):
+    team: _b.str
+    def __init__(_self, *,
+        team: _b.str | None = ...,
+    ) -> None: ...
+class ListTeamsRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    order_by: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+        order_by: _b.str | None = ...,
+    ) -> None: ...
+class ListTeamsResponse(_Message):
+    teams: _containers.RepeatedCompositeFieldContainer[_api.Team]
+    next_page_token: _b.str
+    def __init__(_self, *,
+        teams: _t.Iterable[_api.Team | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+    ) -> None: ...
+class UpdateTeamRequest(_Message):
+    team: _api.Team
+    update_mask: _field_mask.FieldMask
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        team: _api.Team | _b.dict[_b.str, _t.Any] | None = ...,
+        update_mask: _field_mask.FieldMask | _b.dict[_b.str, _t.Any] | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class DeleteTeamRequest(_Message):
+    team: _b.str
+    expected_version: _b.int
+    validate_only: _b.bool
+    def __init__(_self, *,
+        team: _b.str | None = ...,
+        expected_version: _b.int | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class RecordSyncRequest(_Message):
+    team: _b.str
+    sync: _api.Team.Sync
+    def __init__(_self, *,
+        team: _b.str | None = ...,
+        sync: _api.Team.Sync | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 
 # carillon/v1/operations.proto
@@ -1457,6 +1597,9 @@ class ApprovalState(_Message):
     not_self: _b.bool
     requesters: _containers.RepeatedScalarFieldContainer[_b.str]
     revision: _b.int
+    approvers: _containers.RepeatedScalarFieldContainer[_b.str]
+    not_editor: _b.bool
+    editors: _containers.RepeatedScalarFieldContainer[_b.str]
     def __init__(_self, *,
         decision: _b.int | _b.str | None = ...,
         by: _b.str | None = ...,
@@ -1467,6 +1610,9 @@ class ApprovalState(_Message):
         not_self: _b.bool | None = ...,
         requesters: _t.Iterable[_b.str] | None = ...,
         revision: _b.int | None = ...,
+        approvers: _t.Iterable[_b.str] | None = ...,
+        not_editor: _b.bool | None = ...,
+        editors: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class EnqueueRequest(_Message):
     job: _b.str
@@ -2786,6 +2932,8 @@ class Lease(_Message):
     run: _b.str
     uncounted_attempts: _b.int
     max_result_bytes: _b.int
+    started_by: _b.str
+    started_by_name: _b.str
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2832,6 +2980,8 @@ class Lease(_Message):
         run: _b.str | None = ...,
         uncounted_attempts: _b.int | None = ...,
         max_result_bytes: _b.int | None = ...,
+        started_by: _b.str | None = ...,
+        started_by_name: _b.str | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -4924,6 +5074,7 @@ class Host(_Message):
     connection_test: _api.ConnectionTest
     definition: _api.AddHostRequest
     aliases: _containers.RepeatedScalarFieldContainer[_b.str]
+    owners: _api.HostOwners
     def __init__(_self, *,
         name: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -4945,6 +5096,28 @@ class Host(_Message):
         connection_test: _api.ConnectionTest | _b.dict[_b.str, _t.Any] | None = ...,
         definition: _api.AddHostRequest | _b.dict[_b.str, _t.Any] | None = ...,
         aliases: _t.Iterable[_b.str] | None = ...,
+        owners: _api.HostOwners | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class HostOwners(_Message):
+    teams: _containers.RepeatedScalarFieldContainer[_b.str]
+    shared: _b.bool
+    def __init__(_self, *,
+        teams: _t.Iterable[_b.str] | None = ...,
+        shared: _b.bool | None = ...,
+    ) -> None: ...
+class AssignHostRequest(_Message):
+    host: _b.str
+    owners: _api.HostOwners
+    validate_only: _b.bool
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+        owners: _api.HostOwners | _b.dict[_b.str, _t.Any] | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class AssignHostResponse(_Message):
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        warnings: _t.Iterable[_b.str] | None = ...,
     ) -> None: ...
 class HostConnection(_Message):
     launcher: _b.str
@@ -4976,12 +5149,14 @@ class AddHostRequest(_Message):
     connection: _api.HostConnection
     replace: _b.bool
     validate_only: _b.bool
+    owners: _api.HostOwners
     def __init__(_self, *,
         host: _b.str | None = ...,
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
         connection: _api.HostConnection | _b.dict[_b.str, _t.Any] | None = ...,
         replace: _b.bool | None = ...,
         validate_only: _b.bool | None = ...,
+        owners: _api.HostOwners | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class AddHostResponse(_Message):
     test_execution: _b.str
@@ -6924,6 +7099,12 @@ class AccessService:
     SetLockOut: _Method[SetLockOutRequest, Person]
     ListPeople: _Method[ListPeopleRequest, ListPeopleResponse]
     GetDisplayNames: _Method[GetDisplayNamesRequest, DisplayNames]
+    CreateTeam: _Method[CreateTeamRequest, Team]
+    GetTeam: _Method[GetTeamRequest, Team]
+    ListTeams: _Method[ListTeamsRequest, ListTeamsResponse]
+    UpdateTeam: _Method[UpdateTeamRequest, Team]
+    DeleteTeam: _Method[DeleteTeamRequest, _empty.Empty]
+    RecordSync: _Method[RecordSyncRequest, _empty.Empty]
 
 class OperationService:
     GetOperation: _Method[GetOperationRequest, Operation]
@@ -7061,6 +7242,7 @@ class HostService:
     ResumeHost: _Method[ResumeHostRequest, _empty.Empty]
     PreviewDrain: _Method[PreviewDrainRequest, PreviewDrainResponse]
     AddHost: _Method[AddHostRequest, AddHostResponse]
+    AssignHost: _Method[AssignHostRequest, AssignHostResponse]
     ForgetHost: _Method[ForgetHostRequest, ForgetHostResponse]
 
 class JobService:

@@ -230,6 +230,8 @@ ApprovalFields = _t.TypedDict("ApprovalFields", {
     "by": "int | str | None",
     "not_self": "bool | None",
     "expires_after": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "approvers": "_t.Iterable[str] | None",
+    "not_editor": "bool | None",
 }, total=False)
 RetentionFields = _t.TypedDict("RetentionFields", {
     "completed": "_api.Retention.Rule | RetentionRuleFields | None",

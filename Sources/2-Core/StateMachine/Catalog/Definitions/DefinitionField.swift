@@ -148,6 +148,7 @@ extension Refusal.ResourceKind {
     case .queue: paths(FieldTable.queue)
     case .issuer: paths(FieldTable.issuer)
     case .pool: paths(FieldTable.pool)
+    case .team: paths(FieldTable.team)
     default: nil
     }
   }

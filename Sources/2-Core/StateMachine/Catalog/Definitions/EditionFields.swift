@@ -57,6 +57,7 @@ extension Job {
     where field.since.rawValue.follows(.editions) && field.isSame(self, unset) {
       field.copy(stored, &job)
     }
+    if approval == nil { job.approval = nil }
     // A client that sends an event also knows the options that belong to it.
     for field in FieldTable.listening where !event.isEmpty { field.copy(self, &job) }
     if !isCommand { job.expectReboot = expectReboot }

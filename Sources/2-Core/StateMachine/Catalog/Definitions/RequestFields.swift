@@ -39,6 +39,23 @@ extension FieldTable<Job> {
       "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
       .duration(max: maxApprovalWait)
     ) { value, field throws(Refusal) in _ = try Bounds.check(span: value, field, maxApprovalWait) },
+    row(
+      "approval.approvers", \.approval.orEmpty.approvers, "approval/approvers", .texts, since: .v12
+    ) {
+      names, field throws(Refusal) in
+      guard names.count <= AccessValidation.maxItems else {
+        throw .tooMany(field, count: names.count, maximum: AccessValidation.maxItems)
+      }
+      for name in names {
+        try Bounds.check(text: name, field, 256)
+        let isGroup = name.utf8.starts(with: "group:".utf8) && name != "group:"
+        guard isGroup || ExternalPrincipal(name) != nil || Names.refuse(name, field) == nil else {
+          throw .badName(field, kind: .externalPrincipal, name: name)
+        }
+      }
+    },
+    row(
+      "approval.not_editor", \.approval.orEmpty.notEditor, "approval/notEditor", .flag, since: .v12),
   ]
 }
 

@@ -21,6 +21,8 @@ struct JobState: Sendable {
   var stepAuthor: Boxed<StepAuthor>?
   /// The authors of the newest definition's defaults, followed by those of its steps' payloads.
   var valueAuthors: Boxed<[String]>?
+  /// Who last changed what the job runs while access control was on, from machine version 12 on.
+  var codeAuthor = ""
   /// The module that the job belongs to, if any. The waiting executions of such a job use its
   /// newest definition.
   var module = RecordID.none
@@ -170,7 +172,9 @@ struct JobState: Sendable {
   func encoded(_ definition: borrowing JobDefinition) -> Bytes {
     var record = RecordWriter(capacity: 256)
     record.byte(
-      (isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8))
+      (isDisabledByFile ? 2 : 1) + (valueAuthors == nil ? 0 : 2) + (renames.isEmpty ? 0 : 8)
+        + (codeAuthor.isEmpty ? 0 : 16))
+    if !codeAuthor.isEmpty { record.text(codeAuthor) }
     if !renames.isEmpty { JobRename.write(renames, to: &record) }
     if let valueAuthors { record.texts(valueAuthors.value) }
     record.number(number)
@@ -208,10 +212,11 @@ struct JobState: Sendable {
   ) -> (job: JobState, definition: JobDefinition)? {
     var record = RecordReader(bytes)
     let head = record.byte()
-    let format = head & ~8
+    let format = head & ~24
     guard (1...4).contains(format) else { return nil }
     var job = JobState()
-    if head != format { job.renames = JobRename.read(from: &record) }
+    if head & 16 != 0 { job.codeAuthor = record.text() }
+    if head & 8 != 0 { job.renames = JobRename.read(from: &record) }
     job.isDisabledByFile = format == 2 || format == 4
     if format > 2 { job.valueAuthors = Boxed(record.texts()) }
     job.id = id

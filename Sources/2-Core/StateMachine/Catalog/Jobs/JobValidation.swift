@@ -155,6 +155,8 @@ enum JobValidation {
     // Clearing the rule's last option would leave an empty message, which means that there is no rule.
     if version.follows(.rightsFollowWork), RequestRules(base)?.approval?.by == .unspecified,
       mask.contains("approval.not_self") && !new.approval.orEmpty.notSelf
+        || mask.contains("approval.not_editor") && !new.approval.orEmpty.notEditor
+        || mask.contains("approval.approvers") && new.approval.orEmpty.approvers.isEmpty
         || mask.contains("approval.expires_after") && new.approval?.expiresAfter == nil
     {
       base.approval?.by = .operator

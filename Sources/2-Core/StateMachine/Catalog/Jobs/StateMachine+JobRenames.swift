@@ -90,7 +90,11 @@ extension StateMachine {
       unnamedItem(of: $0, role: requestRules(of: $0)?.approval == nil ? nil : .admin)
     }
     return CommandScope([own]).adding(holders).adding(
-      changed.map { unnamedItem(of: $0, role: synced.contains(jobs[job: $0].owner) ? .admin : nil) }
+      changed.map {
+        var item = unnamedItem(of: $0, role: synced.contains(jobs[job: $0].owner) ? .admin : nil)
+        item.isOpenToTeam = TeamName.team(ofOwner: jobs[job: $0].owner) != nil
+        return item
+      }
     )
   }
 

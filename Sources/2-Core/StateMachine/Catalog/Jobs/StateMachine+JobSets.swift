@@ -230,6 +230,15 @@ extension StateMachine {
         """
       effects.append(Warning(.editionRemoved, about: String(edition), message: text))
     }
+    if version.follows(.teams), plan.definition.isEnabled, let stop = jobs[job: slot].disableRecord,
+      !jobs[job: slot].isDisabledByFile, stop.author != principal
+    {
+      let text = """
+        'enabled: true' enables the job, although \(access.shownName(of: stop.author)) has disabled it: \
+        remove that key to keep such a stop
+        """
+      effects.append(Warning(.stopUndone, about: stop.author, message: text))
+    }
     let restores = jobs[job: slot].deletion == .orphaning
     if restores {
       (item.change, item.changedFields) = (.created, plan.scheduleSet?.changedFields ?? [])

@@ -80,6 +80,7 @@ extension StateMachine {
     job.creator = principal
     job.stepAuthor = stepAuthor(of: definition, replacing: nil, by: principal)
     job.valueAuthors = valueAuthors(of: definition, replacing: nil, by: principal)
+    job.codeAuthor = codeAuthor(of: definition, replacing: nil, by: principal)
     job.module = module
     job.owner = owner
     job.hasRevisions = version.follows(.jobRevisions)
@@ -121,6 +122,7 @@ extension StateMachine {
       jobs[job: slot].stepAuthor = stepAuthor(of: definition, replacing: slot, by: principal)
     }
     jobs[job: slot].valueAuthors = valueAuthors(of: definition, replacing: slot, by: principal)
+    jobs[job: slot].codeAuthor = codeAuthor(of: definition, replacing: slot, by: principal)
     if let owner { jobs[job: slot].owner = owner }
     addVersion(slot, definition, after: previous, &output)
     if let event { announceJob(event, slot, principal, &output) }

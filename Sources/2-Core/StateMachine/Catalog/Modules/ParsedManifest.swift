@@ -38,6 +38,7 @@ extension StateMachine {
     var manifest = try (cached ?? ParsedManifest(request.manifest, at: version)).result.get()
     try manifest.completeNames(
       since: modules.index(ofName: manifest.name).map { modules.modules[$0].subscriptions } ?? [])
+    if let team = access.teams.owner(of: manifest.name) { manifest.useQueue(ofTeam: team) }
     return manifest
   }
 }

@@ -8,6 +8,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let (module, route) = try openRoute(request)
     try checkSigner(command.principal, of: request, route, module: module.name)
+    try check([JobEffect(.emitting, route.event)], in: module.name)
     try Bounds.check(text: request.key, "key", ReportRules.maxEventKeyBytes)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key

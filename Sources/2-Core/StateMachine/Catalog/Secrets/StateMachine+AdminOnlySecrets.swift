@@ -10,6 +10,9 @@ extension StateMachine {
     case .createJob, .updateJob, .rollbackJob, .applyJobs, .applyModule, .createSchedule,
       .updateSchedule, .deleteSchedule, .renameJob:
       adminOnlyItems(in: scope.items.map(\.target.module))
+    case .deleteJob where hasTeams, .deleteModule where hasTeams:
+      adminOnlyItems(
+        in: scope.items.map(\.target.module).filter { access.teams.owner(of: $0) != nil })
     default: []
     }
   }

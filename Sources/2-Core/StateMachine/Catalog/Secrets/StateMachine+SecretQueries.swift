@@ -34,7 +34,10 @@ extension StateMachine {
 
   /// Describes each job, hook, channel, issuer or setting that refers to a secret, and says whether its
   /// access to the secret is denied.
-  public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
+  /// - Parameter principal: the caller. A team learns only of the users that may use its secret.
+  public func users(ofSecret text: String, for principal: String? = nil) -> [(
+    user: String, isRefused: Bool
+  )] {
     let name = secretName(text)
     var users = ownUsers(ofSecret: name).map { (user: $0, isRefused: false) }
     for module in modules.modules {
@@ -54,6 +57,9 @@ extension StateMachine {
     users += hosts.added.all.filter { $0.connection.secret == name }.map {
       ("host \($0.name)", false)
     }
+    if hasTeams, principal.map({ access.rights(of: $0).hasEverywhere(.admin) }) == false {
+      users.removeAll(where: \.isRefused)
+    }
     return Array(users.prefix(StateMachine.maxUsersOfSecret))
   }
 
@@ -67,11 +73,23 @@ extension StateMachine {
     return using.first { $0 == current } ?? using.first
   }
 
-  func getSecret(_ request: GetSecretRequest) -> QueryStep {
+  private func shows(secret name: String, to principal: String?) -> Bool {
+    guard hasTeams, let rights = principal.map(access.rights(of:)), !rights.hasEverywhere(.admin)
+    else {
+      return true
+    }
+    return team(managingSecret: name).map { rights.operatesTeam(of: AccessTarget(team: $0)) }
+      == true
+  }
+
+  func getSecret(_ request: GetSecretRequest, _ principal: String?) -> QueryStep {
     do {
       var secret = secrets.resources[try secrets.resources.find(request.secret, field: "secret")]
         .message
-      secret.users = users(ofSecret: secret.name).map {
+      guard shows(secret: secret.name, to: principal) else {
+        return .refused(.notFound(.secret, name: request.secret))
+      }
+      secret.users = users(ofSecret: secret.name, for: principal).map {
         $0.user + ($0.isRefused ? " (access denied)" : "")
       }
       return .answer(secret.encoded())
@@ -80,7 +98,8 @@ extension StateMachine {
     }
   }
 
-  func listSecrets(_ request: ListSecretsRequest) throws(Failure) -> QueryStep {
+  func listSecrets(_ request: ListSecretsRequest, _ principal: String?) throws(Failure) -> QueryStep
+  {
     let page = try Page(
       of: "secrets", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", "key", "creator", "labels."])
@@ -93,7 +112,8 @@ extension StateMachine {
       }
     }
     let selected = page.select(
-      secrets.resources.all, key: { $0.id.rawValue }, { $0.message }, value)
+      secrets.resources.all.filter { shows(secret: $0.name, to: principal) },
+      key: { $0.id.rawValue }, { $0.message }, value)
     return .answer(
       ListSecretsResponse(secrets: selected.messages, nextPageToken: selected.token).encoded())
   }

@@ -8,8 +8,18 @@ extension StateMachine {
   public func refusal(ofSecret name: String, module: String, isJob: Bool) -> Refusal? {
     guard let secret = secrets[name]?.definition else { return .notFound(.secret, name: name) }
     if isJob, secret.noJobs { return .secret(SecretRefusal(.noJobs, name)) }
-    if secret.modules.isEmpty || secret.modules.contains(module) { return nil }
-    return .secret(SecretRefusal(.foreignModule, name, module: module))
+    guard admits(secret, module) else {
+      return .secret(SecretRefusal(.foreignModule, name, module: module))
+    }
+    guard secret.modules.isEmpty else { return nil }
+    do { try check([JobEffect(.secret, name)], in: module) } catch { return error }
+    return nil
+  }
+
+  /// A secret that is limited to a team's own module is also for the team's further modules.
+  func admits(_ secret: Secret, _ module: String) -> Bool {
+    secret.modules.isEmpty || secret.modules.contains(module)
+      || !secret.adminOnly && access.teams.owner(of: module).map(secret.modules.contains) == true
   }
 
   /// Returns a fixed run that may yet need the secret, for example to clean up.

@@ -43,13 +43,19 @@ extension Rendering {
   /// Explains why no stand-in exists for the added hosts that a kind selects, if it selects any.
   static func problem(ofHostsFor kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
     if let host = machine.addedHosts(for: kind).first { return problem(of: host, in: machine) }
-    return machine.addedHosts(selectedBy: kind).first.map {
+    return machine.addedHosts(selectedBy: kind).first {
+      machine.permits(hostOf: $0.identity, in: kind.module)
+    }.map {
       "host '\($0.name)' runs only jobs of the modules that may use secret '\($0.connection.secret)'"
     }
   }
 
   static func bootWarning(ofJob job: Int32, in machine: StateMachine) -> String? {
-    let hosts = machine.bootKind(of: job).map { machine.addedHosts(selectedBy: $0) }
+    let hosts = machine.bootKind(of: job).map { kind in
+      machine.addedHosts(selectedBy: kind).filter {
+        machine.permits(hostOf: $0.identity, in: kind.module)
+      }
+    }
     return hosts?.first { $0.status.test == .none && $0.status.nextTest == nil }.map {
       "the job will not run when host '\($0.name)' boots, because its last connection test returned no "
         + "boot ID: repeat the test with 'clusterctl host update \($0.name)', or install a worker there"

@@ -43,7 +43,10 @@ extension StateMachine {
       throw .tooMany("host", count: AddedHostTable.maxHosts + 1, maximum: AddedHostTable.maxHosts)
     }
     let key = secretToReserve(host.connection.secret)
+    var assigned: (change: AccessChange, warnings: [String])?
+    if let owners = request.owners { assigned = try assignment(of: host.name, to: owners) }
     if !request.validateOnly {
+      if let assigned { try commit(assigned.change, &output) }
       if let key {
         _ = try updateSecret(UpdateSecretRequest(secret: Secret(name: key, noJobs: true)), &output)
       }
@@ -60,6 +63,7 @@ extension StateMachine {
       AddHostResponse(
         testExecution: request.validateOnly || hasWorker ? "" : host.status.test.text,
         warnings: Rendering.warnings(aboutAdding: host, reserving: key, isNew: old == nil, in: self)
+          + (assigned?.warnings ?? [])
       ).encoded()
     }
   }

@@ -8,6 +8,7 @@ extension StateMachine {
   /// Returns the sessions and stand-ins that meet the kind's requirements, and possibly others.
   func workers(for kind: ReadyIndex.KindName) -> some Sequence<SessionState> {
     let own = sessions.candidates(for: kind.requirements).lazy.map { sessions[$0] }
+      .filter { permits(hostOf: $0, in: kind.module) }
     return [AnySequence(own), AnySequence(standIns(for: kind))].joined()
   }
 
@@ -53,11 +54,12 @@ extension StateMachine {
     hasOwnWorker(host: name) ? nil : hosts.added[name]
   }
 
-  /// Returns the selected hosts whose key the kind's module may use.
+  /// Returns the selected hosts that the kind's module may use, together with their keys.
   func addedHosts(for kind: ReadyIndex.KindName, named name: String? = nil) -> [AddedHost] {
     addedHosts(selectedBy: kind, named: name).filter {
-      kind.isHostTest || $0.connection.secret.isEmpty
-        || refusal(ofSecret: $0.connection.secret, module: kind.module, isJob: false) == nil
+      permits(hostOf: $0.identity, in: kind.module)
+        && (kind.isHostTest || $0.connection.secret.isEmpty
+          || secrets[$0.connection.secret].map { admits($0.definition, kind.module) } == true)
     }
   }
 

@@ -114,6 +114,12 @@ enum Admission {
       guard machine.remoteMaintenance(holding: kind) == nil else { return false }
       return canRun(kind, at: index, in: machine) || machine.addedHost(for: slot, at: index) != nil
     }
+    if machine.hasTeams,
+      !machine.permits(
+        hostOf: machine.sessions[index], in: machine.jobs[version: version].definition.module)
+    {
+      return false
+    }
     // Reading individual fields avoids copying the session and the definition.
     let queues = machine.sessions[index].queues
     let handlers = machine.sessions[index].handlers
@@ -152,6 +158,7 @@ enum Admission {
     machine.sessions[index].isOpen(to: kind)
       && machine.sessions[index].canRun(
         kind, from: machine.queues[kind.queue].name, at: machine.version)
+      && (!machine.hasTeams || machine.permits(hostOf: machine.sessions[index], in: kind.module))
   }
 
   /// Returns the modules to which an admin-only secret limits the workers of this kind of work, if any.

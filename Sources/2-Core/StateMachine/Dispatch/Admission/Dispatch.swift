@@ -145,7 +145,7 @@ private struct Dispatch {
   mutating func run(_ machine: StateMachine, demanding: [Int32]) {
     findMatches(machine)
     if machine.jobs.ready.hasFunctions { removeSessionsWithoutRuntime(machine) }
-    if sessionGroups.contains(where: { $0.profile.rights != nil }) {
+    if machine.hasTeams || sessionGroups.contains(where: { $0.profile.rights != nil }) {
       removeForbiddenMatches(machine)
     }
     for kind in demanding {
@@ -228,12 +228,18 @@ private struct Dispatch {
   }
 
   private mutating func removeForbiddenMatches(_ machine: StateMachine) {
-    let rights = sessionGroups.map(\.profile.rights)
+    let (rights, owners) = (
+      sessionGroups.map(\.profile.rights), sessionGroups.map(\.profile.owners)
+    )
+    let handlers = sessionGroups.map(\.profile.handlers)
     for index in matches.indices {
       let kind = machine.jobs.ready[kind: matches[index].kind].name
       let queue = machine.queues[kind.queue].name
       matches[index].sessionGroups.removeAll {
         rights[$0]?.serves(queue: queue, module: kind.module, handler: kind.handler) == false
+          || machine.hasTeams
+            && !(machine.permits(host: owners[$0], worker: rights[$0], in: kind.module)
+              && machine.mayHaveHandlers(handlers[$0], of: kind.module))
       }
     }
     matches.removeAll { $0.sessionGroups.isEmpty }

@@ -24,6 +24,7 @@ public struct FreeSessions: Sendable {
     var runtimes: [String]
     /// Nil if the session may serve everything.
     var rights: AccessRights?
+    var owners: HostOwners?
     /// A session on a host in maintenance gets work only through the placement cache.
     var isInService: Bool
   }
@@ -117,10 +118,13 @@ public struct FreeSessions: Sendable {
     let room = min(members[index].credits, session.room)
     guard room > 0 else { return set(room: 0, at: index) }
     var rights = access.isOn ? access.rights(of: session.principal) : nil
-    if rights?.hasEverywhere(.worker) == true { rights = nil }
+    // A further grant may let the worker serve a team on a host that the team was not given.
+    if rights?.hasEverywhere(.worker) == true, access.teams.isEmpty || rights?.grants.count == 1 {
+      rights = nil
+    }
     let profile = Profile(
       queues: session.queues, handlers: session.handlers, runtimes: session.runtimes,
-      rights: rights,
+      rights: rights, owners: access.teams.isEmpty ? nil : access.teams.hosts[session.hostLabel],
       isInService: session.availability == .open)
     if members[index].group.map({ groups[$0].profile != profile }) ?? true {
       set(room: 0, at: index)

@@ -74,6 +74,15 @@ extension StateMachine {
       execution: live.id, since: time, until: until)
     gates.buckets.change(gate.id, owner: gate.name, at: time, &output) { $0.hold = Boxed(active) }
     refresh(gate: gate.id)
+    guard access.isOn, version.follows(.teams), active.scope == .queue || active.scope == .pool
+    else {
+      return
+    }
+    let subject = "hold \(active.scope == .pool ? "pool" : "queue")=\(gate.name) job=\(active.job)"
+    entry.audit.add(
+      AuditRecord(
+        principal: session(live.session)?.principal ?? "", origin: "", method: "FailExecution",
+        subject: subject))
   }
 
   /// Returns false if there is no such hold.
@@ -91,6 +100,17 @@ extension StateMachine {
     let own = allGates(of: slot).filter {
       $0.id.scope == scope && (hold.name.isEmpty || $0.name.utf8.elementsEqual(hold.name.utf8))
     }
-    return scope == .pool && own.count > 1 ? nil : own.last
+    guard scope != .pool || own.count <= 1, let gate = own.last else { return nil }
+    let queue = JobEffect(.queue, queues[executions[slot].queue].name)
+    let shared: JobEffect? =
+      switch gate.id.kind {
+      case .queue, .fairnessKey: queue
+      case .pool: JobEffect(.pool, gate.name)
+      default: nil
+      }
+    // A hold that would stop the jobs of others stops only the handler's own job.
+    let module = jobs[version: executions[slot].version].definition.module
+    return shared.map { permits(holding: $0, in: module) } == false
+      ? jobGate(executions[slot].job) : gate
   }
 }

@@ -91,6 +91,8 @@ extension StateMachine {
     host.softwareVersion = workers.last?.version ?? ""
     host.labels = workers.last?.allLabels ?? []
     if version.follows(.oneHostPerMachine) { host.definition = hosts.added[entry.name]?.definition }
+    host.owners = access.teams.hosts[entry.name]
+    host.definition?.owners = access.teams.hosts[entry.name]
     host.bootTime = workers.compactMap(\.capabilities.bootTime).last
     host.createTime = entry.listing?.joined ?? workers.first?.opened
     if let added = connectedHost(entry.name) { describe(added, remote: remote, in: &host) }
@@ -107,7 +109,7 @@ extension StateMachine {
     let name = request.host
     let entry = HostEntry(
       name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name))
-    guard
+    guard shows(host: name, to: visibility),
       entry.listing != nil || !entry.sessions.isEmpty || hosts.maintenance[name] != nil
         || hosts.added[name] != nil
     else {
@@ -115,7 +117,8 @@ extension StateMachine {
     }
     var host = message(of: entry, remote: remoteAttempts)
     host.work = work(on: name, visibility)
-    host.aliases = Array(aliases(of: name).prefix(Self.maxNamesPerHost))
+    host.aliases = Array(
+      aliases(of: name).filter { shows(host: $0, to: visibility) }.prefix(Self.maxNamesPerHost))
     let own = workers(onHost: name)
     let visible = jobs.order.filter { job in
       isListed(job, in: "", visibility)
@@ -138,16 +141,17 @@ extension StateMachine {
     }
   }
 
-  /// Lists the hosts. Every viewer sees all hosts, just like all workers. Hosts have no ids, so a
-  /// page token holds the hash of the last name.
-  func listHosts(_ request: ListHostsRequest) throws(Failure) -> QueryStep {
+  /// Lists the hosts, apart from those of other teams. Hosts have no ids, so a page token holds the hash
+  /// of the last name.
+  func listHosts(_ request: ListHostsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep
+  {
     var page = try Page(
       of: "hosts", request.pageSize, request.pageToken, request.filter, "create_time",
       fields: [
         "name", .init("state", .oneOf(["ONLINE", "AWAY"])), .init("away_time", .time),
         .init("maintenance", .flag), "labels.",
       ])
-    let entries = hostEntries()
+    let entries = hostEntries().filter { shows(host: $1.name, to: visibility) }
     let away = entries.values.count { !isOnline($0) }
     var rest = entries.values.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }[...]
     if page.after != 0 {

@@ -35,10 +35,11 @@ public struct PlacementCache: Sendable {
 
   /// Empties the cache if the sessions have changed. Call this at the start of each round.
   mutating func validate(for machine: StateMachine) {
-    // Stand-ins also depend on the workers' rights, and on which hosts are listed.
+    // Stand-ins and teams also depend on rights. Stand-ins also depend on which hosts are listed.
     let hasStandIns = !machine.hosts.added.all.isEmpty
     let state = (
-      machine.sessions.revision, machine.version, hasStandIns ? machine.access.revision : 0,
+      machine.sessions.revision, machine.version,
+      hasStandIns || machine.hasTeams ? machine.access.revision : 0,
       hasStandIns ? machine.hosts.soonestExpiry : nil
     )
     if validFor != state { (entries, validFor) = ([], state) }

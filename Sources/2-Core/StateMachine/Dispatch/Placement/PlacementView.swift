@@ -5,6 +5,7 @@ extension Rendering {
   /// Explains why no worker meets the requirements of a kind of work. Returns nil if some worker
   /// does, or if there are no requirements.
   static func unmet(_ kind: ReadyIndex.KindName, in machine: StateMachine) -> String? {
+    if let problem = machine.boundaryProblem(of: kind) { return problem }
     guard let requirements = kind.requirements, machine.version.follows(.workerCapabilities) else {
       return nil
     }
@@ -131,6 +132,7 @@ extension Rendering {
     let names = Set(
       machine.sessions.sessions.prefix(16).filter { $0.silentSince == nil }.map(\.hostLabel)
     ).union(added.prefix(6).map(\.name)).sorted()
+    guard !machine.hasTeams else { return "; 'clusterctl host list' shows the hosts" }
     let other = machine.version.follows(.oneHostPerMachine) ? " or 'clusterctl host add'" : ""
     let join = "; to add a host, run 'clusterctl worker join-command'" + other
     guard !names.isEmpty else { return join }

@@ -114,5 +114,6 @@ extension StateMachine {
     return !access.isOn
       || access.rights(of: session.principal).serves(
         queue: queue, module: kind.module, handler: kind.handler)
+        && permits(hostOf: session, in: kind.module)
   }
 }

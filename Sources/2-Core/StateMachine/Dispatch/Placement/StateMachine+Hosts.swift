@@ -99,6 +99,12 @@ extension StateMachine {
     guard knows(host: name) else { throw .notFound(.host, name: name) }
     guard entry.room >= StateMachine.margin * (workers.count + 1) else { throw .entryFull }
     let labels = labels(ofHost: name)
+    if !stays, hosts.added[name] != nil {
+      // Another machine that is later added under this name must not inherit the owners.
+      var change = AccessChange(access)
+      change.set(HostOwners(), ofHost: name)
+      try commit(change, &output)
+    }
     removeAddedHost(name, &output)
     if stays {
       return answer(output) {

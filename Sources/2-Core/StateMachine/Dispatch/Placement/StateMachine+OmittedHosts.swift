@@ -11,7 +11,8 @@ extension StateMachine {
     let kind = jobs.kindName(search.version, search.queue, search.placement)
     var reasons: [Bytes: OmittedHosts.Reason] = [:]
     func matches(_ worker: SessionState) -> Bool {
-      kind.requirements?.selectors.allSatisfy { $0.matches(worker) } ?? true
+      permits(hostOf: worker, in: kind.module)
+        && kind.requirements?.selectors.allSatisfy { $0.matches(worker) } ?? true
     }
     // The process of a library is not a machine that a run could be expected to reach.
     let present = sessions.candidates(for: kind.requirements).map { sessions[$0] }.filter {
@@ -24,7 +25,7 @@ extension StateMachine {
       reasons[Bytes(worker.hostLabel.utf8)] = .unsuitable
     }
     let (wide, policy) = (kind.onEveryHost, jobs[version: search.version].definition.policy)
-    for host in addedHosts(selectedBy: wide) {
+    for host in addedHosts(selectedBy: wide) where permits(hostOf: host.identity, in: kind.module) {
       let needsKey =
         !policy.reachesSSHHosts && isEligible(host.identity, wide, version: search.version)
       reasons[Bytes(host.name.utf8)] = needsKey ? .sshHost : .unsuitable

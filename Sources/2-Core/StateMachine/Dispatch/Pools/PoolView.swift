@@ -1,13 +1,16 @@
 import Messages
 import Units
 
-/// Queries for pools. Every viewer sees all pools, because a pool may be the reason why an
-/// execution is waiting.
+/// Queries for pools. Every viewer sees all pools apart from those of other teams, because a pool may
+/// be the reason why an execution is waiting.
 extension StateMachine {
   func getPool(_ request: GetPoolRequest, _ visibility: Visibility) -> QueryStep {
     do {
-      return .answer(
-        view(of: pools[try pools.find(request.pool, field: "pool")], visibility).encoded())
+      let pool = pools[try pools.find(request.pool, field: "pool")]
+      guard shows(pool: pool.name, to: visibility) else {
+        return .refused(.notFound(.pool, name: request.pool))
+      }
+      return .answer(view(of: pool, visibility).encoded())
     } catch {
       return .refused(error)
     }
@@ -26,7 +29,8 @@ extension StateMachine {
       }
     }
     let selected = page.select(
-      pools.all, key: { $0.id.rawValue }, { view(of: $0, visibility) }, value)
+      pools.all.filter { shows(pool: $0.name, to: visibility) }, key: { $0.id.rawValue },
+      { view(of: $0, visibility) }, value)
     return .answer(
       ListPoolsResponse(pools: selected.messages, nextPageToken: selected.token).encoded())
   }

@@ -40,8 +40,10 @@ extension StateMachine {
     var item = CommandScope.Item(kind: .hold, name: id, target: .cluster)
     guard let hold = activeHold(id) else { return CommandScope([item]) }
     switch hold.scope {
-    case .pool: return .cluster(hold.name)
-    case .queue: item.target = AccessTarget(queue: hold.queue)
+    case .pool: return scope(pool: hold.name)
+    case .queue:
+      // The caller may see the hold through one of its jobs, so "not found" would be misleading.
+      (item.target, item.isLookedUp) = (AccessTarget(queue: hold.queue), !version.follows(.teams))
     default: item.target = target(ofJob: hold.job)
     }
     return CommandScope(
@@ -58,8 +60,18 @@ extension StateMachine {
     var record = HoldRecord(
       id: hold.id, scope: hold.scope, name: hold.name, startTime: hold.since, untilTime: hold.until)
     guard visibility.shows(job: jobs.slot(named: hold.job).map { jobs[job: $0].id } ?? .none) else {
-      return hold.scope == .pool || hold.scope == .queue && visibility.shows(queue: hold.queue)
-        ? record : nil
+      func stopsVisibleJob() -> Bool {
+        version.follows(.teams)
+          && jobs.order.contains {
+            jobs[version: jobs[job: $0].current].definition.queue == hold.queue
+              && visibility.shows(job: jobs[job: $0].id)
+          }
+      }
+      let isShown =
+        hold.scope == .pool
+        ? shows(pool: hold.name, to: visibility)
+        : hold.scope == .queue && (visibility.shows(queue: hold.queue) || stopsVisibleJob())
+      return isShown ? record : nil
     }
     (record.execution, record.job, record.queue) = (hold.execution.text, hold.job, hold.queue)
     return record

@@ -107,8 +107,13 @@ extension StateMachine {
 
   /// Returns the scope for the audit event, with the pool's name even if the request gave its id.
   func scope(pool text: String) -> CommandScope {
-    .cluster(
-      pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum))
+    let name =
+      pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum)
+    var scope = CommandScope.cluster(name)
+    if let team = access.teams.owner(of: name) {
+      (scope.items[0].target.team, scope.items[0].isOpenToTeam) = (team, true)
+    }
+    return scope
   }
 
   private func merge(_ given: Pool, into base: Pool, mask: [String]) throws(Refusal) -> Pool {

@@ -59,6 +59,17 @@ public struct Grant: Hashable, Sendable {
   var parameterSchemas: [Bytes] = []
   /// The payload of a part that refers to its run's. The run's records may already have been deleted.
   var runPayload: Bytes?
+  /// Set if the cluster has users of an issuer. Only the store knows who created the execution.
+  var people: People?
+
+  /// The names of users. Equal revisions of the access table have equal names.
+  struct People: Hashable, Sendable {
+    let revision: UInt64
+    let users: ResourceTable<IdentityRecord>
+
+    static func == (left: People, right: People) -> Bool { left.revision == right.revision }
+    func hash(into hasher: inout Hasher) { hasher.combine(revision) }
+  }
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,

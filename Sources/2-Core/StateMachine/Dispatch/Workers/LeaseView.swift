@@ -95,6 +95,16 @@ extension Rendering {
       lease.schedule = cause.scheduleName
       lease.event = text(cause.event)
       lease.due = due(cause)
+      // The principal of an event's run is its publisher, who may not know what the event starts.
+      if !creation.principal.isEmpty, creation.principal != BuiltInPrincipal.anonymous,
+        cause.event == .none || creation.origin == .requeue
+      {
+        let users = grant.people?.users
+        let name = users?.index(named: creation.principal).flatMap { users?[$0].displayName } ?? ""
+        (lease.startedBy, lease.startedByName) = (
+          creation.principal, name.isEmpty ? creation.principal : name
+        )
+      }
     } else {
       lease.due = DueTime(dueTime: grant.due, fireTime: grant.created)
     }

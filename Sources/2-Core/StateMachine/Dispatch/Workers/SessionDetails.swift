@@ -121,7 +121,12 @@ extension SessionState {
   /// Returns the names of the fields in which a `Hello` that continues this session differs from
   /// the session.
   public func differences(from hello: Hello) -> [String] {
-    let named = hello.handlers.map { $0.module.isEmpty ? $0.name : "\($0.module)/\($0.name)" }
+    func names(_ hello: Hello) -> [String] {
+      hello.handlers.map { $0.module.isEmpty ? $0.name : "\($0.module)/\($0.name)" }
+    }
+    let placed = hello.placingHandlers(in: TeamName.owning(handlers.first ?? ""))
+    let hello = names(placed) == handlers ? placed : hello
+    let named = names(hello)
     let hasOtherBuilds = !builds.isEmpty && builds != HandlerBuilds(hello.handlers)
     let fields: KeyValuePairs<String, Bool> = [
       "name": !hello.name.isEmpty && hello.name != name,

@@ -59,6 +59,7 @@ extension StateMachine {
       planned.append(new)
     }
     guard version.follows(.followUpsAreRequests) else { return planned }
+    if access.isOn { try checkEffects(of: planned, followUps, after: execution) }
     try checkLimits(queues: followUps.map(\.queue))
     try executions.placements.checkRoom(for: created.compactMap(\.placement))
     try checkLimits(of: created)

@@ -111,6 +111,9 @@ extension StateMachine {
     {
       grant.schedule = schedules[index].name
     }
+    if !access.identities.all.isEmpty {
+      grant.people = Grant.People(revision: access.revision, users: access.identities)
+    }
     if jobs[version: version].describesProcess {
       grant.resource = commandJob(of: slot)?.encoded() ?? jobs[version: version].definition.resource
       grant.launchID = executions[slot].launch.map { Boxed($0.id) }

@@ -55,7 +55,11 @@ extension StateMachine {
     if !message.events.isEmpty { report.events = try events(message.events, "complete.events") }
     if !message.enqueues.isEmpty {
       report.followUps = try followUps(message.enqueues)
-      try checkJobs(of: report.followUps, command)
+      // A team's boundary replaces the role of its worker. Without a live execution, nothing is created.
+      let module = job(ofLive: lease.execution).map { jobs.directory.target(of: $0).module }
+      if !hasTeams || module.map({ access.teams.owner(of: $0) == nil }) == true {
+        try checkJobs(of: report.followUps, command)
+      }
     }
     return try complete(report, outputs: outputs, session: request.session, command, &output)
   }

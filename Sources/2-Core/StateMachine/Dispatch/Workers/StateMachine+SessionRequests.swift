@@ -53,6 +53,7 @@ extension StateMachine {
     }
     session.principal = command.principal
     session.hostLabels = labels(ofHost: session.hostLabel)
+    try checkHost(of: session)
     let boot = try planBoot(of: session)
     let id = try openSession(session, principal: command.principal, &output)
     if let boot { start(boot, &output) }
@@ -74,6 +75,7 @@ extension StateMachine {
     try capabilities.check("capabilities")
     var session = sessions[index]
     session.capabilities = capabilities
+    try checkHost(of: session)
     let boot = try planBoot(of: session)
     sessions.set(capabilities, at: index)
     output.put(Keys.key(.session, session.id), session.encoded())
@@ -128,11 +130,15 @@ extension StateMachine {
 
   /// Finds a session by its id in canonical form, or by its worker's name if only one session has
   /// that name. Other spellings of an id are tried last, because a host name may look like an id.
-  func workerIndex(_ text: String) throws(Refusal) -> Int {
+  func workerIndex(_ text: String, _ visibility: Visibility = .all) throws(Refusal) -> Int {
     let id = RecordID(text: text)
-    let byID = id.flatMap { sessions.index(of: $0) }
+    let byID = id.flatMap { sessions.index(of: $0) }.flatMap {
+      shows(sessions[$0], to: visibility) ? $0 : nil
+    }
     if let byID, id?.text == text { return byID }
-    let named = sessions.sessions.indices.filter { sessions[$0].name == text }
+    let named = sessions.sessions.indices.filter {
+      sessions[$0].name == text && shows(sessions[$0], to: visibility)
+    }
     guard named.count <= 1 else {
       throw .ambiguous("worker", kind: .worker, name: text, count: named.count)
     }

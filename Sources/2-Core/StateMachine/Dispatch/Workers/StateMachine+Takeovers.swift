@@ -49,6 +49,7 @@ extension StateMachine {
     return sessions[index].canRun(kind, from: queue, at: version)
       && access.rights(of: sessions[index].principal)
         .serves(queue: queue, module: module, handler: handler)
+      && (permits(hostOf: sessions[index], in: module) || sharesMachine(index, with: slot))
   }
 
   /// Host names are not unique, containers share their host's boot ID, and each user has separate

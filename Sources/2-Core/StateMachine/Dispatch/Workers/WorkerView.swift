@@ -107,12 +107,15 @@ extension Rendering {
 }
 
 extension StateMachine {
-  func listWorkers(_ request: ListWorkersRequest) throws(Failure) -> QueryStep {
+  func listWorkers(_ request: ListWorkersRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
+    let shown = sessions.sessions.indices.filter { shows(sessions[$0], to: visibility) }
     let page = try Page(
       of: listName("workers"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("draining", .flag), .init("create_time", .time), "labels."])
     let selected = page.select(
-      sessions.sessions.indices, key: { self.sessions[$0].id.rawValue },
+      shown, key: { self.sessions[$0].id.rawValue },
       { Rendering.worker(self, $0) },
       { index, field in
         let session = self.sessions[index]
@@ -127,7 +130,7 @@ extension StateMachine {
     return .answer(
       ListWorkersResponse(
         workers: selected.messages, nextPageToken: selected.token,
-        counts: [Count(name: "SESSIONS", count: UInt64(sessions.sessions.count))],
+        counts: [Count(name: "SESSIONS", count: UInt64(shown.count))],
         note: selected.note
       ).encoded())
   }

@@ -140,6 +140,22 @@ public struct CommandBatchReader: Sendable {
     public var body: ArraySlice<UInt8> { batch[bodyRange] }
     var auditValues: Bytes { Bytes(batch[bodyRange.upperBound...].prefix(Int(auditBytes))) }
     var bodySize: Int { bodyRange.count }
+
+    func replacing(principal new: String? = nil, body: Bytes? = nil) -> Item {
+      let (principal, body) = (
+        new.map { Bytes($0.utf8)[...] } ?? principal, body?[...] ?? self.body
+      )
+      var item = self
+      item.batch = []
+      func append(_ bytes: some Collection<UInt8>) -> Range<Int> {
+        item.batch += bytes
+        return item.batch.count - bytes.count..<item.batch.count
+      }
+      let ranges = (append(principal), append(trace), append(origin), append(body))
+      (item.principalRange, item.traceRange, item.originRange, item.bodyRange) = ranges
+      item.batch += auditValues
+      return item
+    }
   }
 
   /// Returns nil if the bytes are not a batch in a format that this build knows.

@@ -158,6 +158,13 @@ extension CommandKind {
     case .setLockOut: Spec("SetLockOut", .admin, Person.rules, [.clusterWide, .changesAccess])
     case .deleteIssuer: Spec("DeleteIssuer", .admin, nil, [.clusterWide, .changesAccess])
     case .exchangeToken: Spec("ExchangeToken", .anyone, Token.rules, .changesAccess)
+    case .createTeam:
+      Spec("CreateTeam", .admin, Team.rules, [.grows, .clusterWide, .changesAccess])
+    case .updateTeam: Spec("UpdateTeam", .admin, Team.rules, [.clusterWide, .changesAccess])
+    case .deleteTeam: Spec("DeleteTeam", .admin, nil, [.clusterWide, .changesAccess])
+    case .recordSync: Spec("RecordSync", .operator, nil, [])
+    case .assignHost:
+      Spec("AssignHost", .admin, AssignHostResponse.rules, [.clusterWide, .changesAccess])
     case .recordFindings, .maskAudit, .archiveLogs: Spec(proposedByNodes: [])
     case .renewToken: Spec(proposedByNodes: .changesAccess)
 

@@ -232,4 +232,11 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   /// `RejectionCommand`, proposed by the leader.
   case recordRejection = 460
+
+  // Teams.
+  case createTeam = 480
+  case updateTeam = 481
+  case deleteTeam = 482
+  case recordSync = 483
+  case assignHost = 484
 }

@@ -17,7 +17,10 @@ extension StateMachine {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)
       }
+      let command =
+        hasTeams && command.kind.hasTeamDefaults ? try withTeamDefaults(command) : command
       var audit = try authorize(command)
+      if hasTeams, !command.kind.has(.floods) { try checkDefinitions(in: command) }
       // The command may remove the caller's own issuer. A sign-in brings a newer name.
       if command.kind != .exchangeToken {
         audit?.displayName = access.displayName(of: command.principal)
@@ -191,6 +194,11 @@ extension StateMachine {
     case .deleteIssuer: try deleteIssuer(command.request(), &output)
     case .exchangeToken:
       try exchangeToken(command.decode(ExchangeTokenCommand.init), command, &output)
+    case .createTeam: try createTeam(command.request(), command, &output)
+    case .updateTeam: try updateTeam(command.request(), command, &output)
+    case .deleteTeam: try deleteTeam(command.request(), &output)
+    case .recordSync: try recordSync(command.request(), &output)
+    case .assignHost: try assignHost(command.request(), &output)
     case .renewToken: try renewToken(command.decode(RenewTokenCommand.init), command, &output)
     case .archiveLogs: try archiveLogs(command.decode(StoreRecord.list), &output)
     case .maskAudit: try command.decode(MaskAuditCommand.init(_:)).apply(&output)

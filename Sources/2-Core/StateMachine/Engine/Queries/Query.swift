@@ -91,6 +91,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case bundleChunk
   case getSettings, listSettingsHistory
   case listTokens, listBindings, listAudit, getIssuer, listIssuers
+  case getTeam, listTeams
   /// Returns an empty response. A linearizable barrier waits until this node has applied every
   /// committed entry.
   case barrier
@@ -107,7 +108,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
       .operationCount, .getFlow, .listQueues, .listPools, .listCalendars, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
       .listConsumers, .listSecrets, .listHosts, .getHost, .getRunPlan, .previewRun, .listNotices,
-      .listIncidents, .listSilences:
+      .listIncidents, .listSilences, .getTeam, .listTeams:
       true
     default: false
     }

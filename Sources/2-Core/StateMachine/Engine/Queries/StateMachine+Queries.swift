@@ -129,13 +129,13 @@ extension StateMachine {
     case .listFreezes: return try listFreezes(ListFreezesRequest(decoding: query.body))
     // `Services` uses the session ids to add details that only the leader knows, and hides the ids
     // afterwards.
-    case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))
+    case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body), visibility)
     case .getWorker:
       let request = try GetWorkerRequest(decoding: query.body)
-      return found({ () throws(Refusal) in try workerIndex(request.worker) }) {
+      return found({ () throws(Refusal) in try workerIndex(request.worker, visibility) }) {
         visibility.view(of: Rendering.worker(self, $0)).encoded()
       }
-    case .listHosts: return try listHosts(ListHostsRequest(decoding: query.body))
+    case .listHosts: return try listHosts(ListHostsRequest(decoding: query.body), visibility)
     case .getHost: return getHost(try GetHostRequest(decoding: query.body), visibility)
     case .getEvent: return try getAnyEvent(GetEventRequest(decoding: query.body), visibility)
     case .listEvents:
@@ -160,8 +160,9 @@ extension StateMachine {
     case .listDeadEvents:
       return try listDeadEvents(ListDeadLettersRequest(decoding: query.body), visibility)
     case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))
-    case .getSecret: return getSecret(try GetSecretRequest(decoding: query.body))
-    case .listSecrets: return try listSecrets(ListSecretsRequest(decoding: query.body))
+    case .getSecret: return getSecret(try GetSecretRequest(decoding: query.body), query.principal)
+    case .listSecrets:
+      return try listSecrets(ListSecretsRequest(decoding: query.body), query.principal)
     case .getNoticeSettings: return .answer(notificationState.settings.encoded())
     case .getNoticeChannel:
       return getNoticeChannel(try GetNoticeChannelRequest(decoding: query.body), query.principal)
@@ -191,6 +192,8 @@ extension StateMachine {
     case .listTokens: return try listTokens(ListTokensRequest(decoding: query.body))
     case .getIssuer: return getIssuer(try GetIssuerRequest(decoding: query.body))
     case .listIssuers: return try listIssuers(ListIssuersRequest(decoding: query.body))
+    case .getTeam: return getTeam(try GetTeamRequest(decoding: query.body), visibility)
+    case .listTeams: return try listTeams(ListTeamsRequest(decoding: query.body), visibility)
     case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
     case .logSurvey:
       return LogRound(self)?.survey(settled: Keys.number(query.body) ?? 1, now: now) ?? .answer([])

@@ -76,6 +76,8 @@ public import Units
 /// 51 execution                Flow.Source
 /// 52 execution                Flow.Progress
 /// 53 execution index          FlowMember
+/// 55 name                     Team
+/// 56 name of a host           HostOwners
 /// 58                          LogArchive
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
@@ -186,6 +188,8 @@ public enum Keys {
     case flowProgress = 0x52
     case flowMember = 0x53
     case addedHost = 0x54
+    case team = 0x55
+    case hostOwners = 0x56
     case logArchive = 0x58
     case finished = 0x80
     case creation = 0x81
@@ -215,7 +219,8 @@ public enum Keys {
     case moduleVersion = 0xB1
     case audit = 0xC0
     case outcomes = 0xC1
-    /// Marks an audit event, by its id, that still holds an unmasked job definition.
+    /// The job definitions of an audit event, by its id, until the leader has masked them. Before machine
+    /// version 12 they are in the event itself, and this record only marks it.
     case unmaskedAudit = 0xC2
     case jobDay = 0xC8
     case earlierSettings = 0xC9

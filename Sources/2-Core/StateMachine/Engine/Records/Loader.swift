@@ -164,6 +164,7 @@ extension StateMachine {
       case .host:
         guard let hash = key.number() else { return false }
         return machine.hosts.load(hash, value)
+      case .team, .hostOwners: return machine.access.teams.load(kind, key, value)
       case .addedHost: return machine.hosts.added.load(value)
       case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
       case .flow:

@@ -88,6 +88,7 @@ extension StateMachine {
       let chains = roots.all().sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
       lines.append("roots \(chains)")
     case .host: return hosts.memoryLines
+    case .team, .hostOwners: return kind == .team ? access.teams.memoryLines : []
     case .addedHost: return hosts.added.memoryLines
     case .pool: return pools.memoryLines
     case .bucket: return gateLines

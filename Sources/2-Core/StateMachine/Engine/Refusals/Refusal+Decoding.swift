@@ -124,6 +124,7 @@ extension Refusal {
     case 196: self = .gate(GateRefusal(from: &record))
     case 205: self = .rename(record.value(), job: record.text(), subject: record.text())
     case 206: self = .revision(RevisionRefusal(from: &record))
+    case 207: self = .team(TeamRefusal(from: &record))
     default: return nil
     }
   }

@@ -57,6 +57,7 @@ extension Refusal {
     case .signIn(.lastingToken), .signIn(.lockedOut): (.permissionDenied, .permissionDenied)
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .gate(let refusal): refusal.status
+    case .team(let refusal): refusal.status
     case .secret(let refusal): refusal.status
     case .flow(let refusal): refusal.status
     case .calendar(let refusal): refusal.status
@@ -204,6 +205,7 @@ extension Refusal.ResourceKind {
     case .token: "token"
     case .binding: "binding"
     case .issuer: "issuer"
+    case .team: "team"
     case .principal: "principal"
     case .event: "event"
     case .operation: "operation"

@@ -126,6 +126,9 @@ extension Refusal {
     case .secret(let refusal):
       record.number(155)
       refusal.write(to: &record)
+    case .team(let refusal):
+      record.number(207)
+      refusal.write(to: &record)
     case .superseded(let id, let newer): record.refusal(144, id, newer)
     case .hookCallsFull(let count): record.refusal(143, count)
     case .foreignEvent(let field, let name): record.refusal(165, field, name)

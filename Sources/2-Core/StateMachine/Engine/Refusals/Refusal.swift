@@ -173,6 +173,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case publisherScope(String)
   case signIn(SignInRule)
   indirect case secret(SecretRefusal)
+  indirect case team(TeamRefusal)
   indirect case gate(GateRefusal)
   indirect case flow(FlowRefusal)
 
@@ -200,6 +201,8 @@ public enum Refusal: Error, Hashable, Sendable {
     /// A browser login has expired or was already confirmed.
     case loginEnded = 13
     case tooManyLogins = 14
+    /// The ID token says nothing about groups, and the user's personal tokens would lose theirs.
+    case groupsMissing = 15
   }
 
   /// Kinds of names, each with its own rules.
@@ -280,5 +283,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case calendar = 32
     case host = 40
     case issuer = 41
+    case team = 42
   }
 }

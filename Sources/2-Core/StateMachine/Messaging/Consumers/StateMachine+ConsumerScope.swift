@@ -5,8 +5,6 @@ public import Units
 /// hidden events would be skipped for the whole group. Instead, the caller needs the right to see
 /// every event that the consumer can select.
 extension StateMachine {
-  private typealias Item = CommandScope.Item
-
   func scope(creating consumer: Consumer) -> CommandScope {
     CommandScope(items(of: consumer, named: consumer.name, exists: false), subject: consumer.name)
   }

@@ -11,7 +11,9 @@ extension StateMachine {
     _ listener: Listener, for event: EventRecord, isReplay: Bool, by replayer: String = "",
     _ output: inout ApplyOutput
   ) -> RecordID? {
-    guard let job = jobs.slot(of: listener.job), jobs[job: job].deletion == .none else {
+    guard let job = jobs.slot(of: listener.job), jobs[job: job].deletion == .none,
+      hears(listener, event)
+    else {
       return nil
     }
     let coalesces = listener.options.coalesces
@@ -82,6 +84,21 @@ extension StateMachine {
       && listener.pattern.utf8.first != UInt8(ascii: "*")
   }
 
+  /// Makes a listener's job unhealthy because it did not get an event. Uses no record id.
+  mutating func noteDrop(
+    of event: EventRecord, by listener: Listener, _ reason: String, _ output: inout ApplyOutput
+  ) {
+    guard let job = jobs.slot(of: listener.job), version.follows(.omittedWork),
+      losesWork(stopping: listener, for: event, reason)
+    else { return }
+    var watch = notificationState.watches[listener.job]
+    var drop = MissedRuns(schedule: .none, since: time)
+    drop.add(1 + (watch.misses.first { $0.cause == .event }?.count ?? 0), .event, isSerious: true)
+    watch.misses = [drop] + watch.misses.filter { $0.cause != .event }
+    notificationState.watches.set(watch, of: listener.job, &output)
+    checkSoon(job, &output)
+  }
+
   /// Publishes a `listener.stopped` event. That event starts no listeners, because they could be
   /// stopped in turn, in an endless loop.
   mutating func recordStop(
@@ -89,14 +106,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     guard let job = jobs.slot(of: listener.job) else { return }
-    if version.follows(.omittedWork), losesWork(stopping: listener, for: event, reason) {
-      var watch = notificationState.watches[listener.job]
-      var drop = MissedRuns(schedule: .none, since: time)
-      drop.add(1 + (watch.misses.first { $0.cause == .event }?.count ?? 0), .event, isSerious: true)
-      watch.misses = [drop] + watch.misses.filter { $0.cause != .event }
-      notificationState.watches.set(watch, of: listener.job, &output)
-      checkSoon(job, &output)
-    }
+    noteDrop(of: event, by: listener, reason, &output)
     guard entry.room > 1 else { return }
     var text = JSONText()
     text.member("listener", jobs[job: job].name)

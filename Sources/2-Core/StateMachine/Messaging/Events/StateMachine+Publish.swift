@@ -76,18 +76,26 @@ extension StateMachine {
     if new.source == StateMachine.systemSource {
       return .reservedSource("\(path()).source")
     }
-    let listeners = events.listeners(of: new.name)
-    guard listeners.count <= StateMachine.maxListeners else {
+    var listeners = events.listeners(of: new.name)
+    guard listeners.count <= StateMachine.maxListeners || countsMatchingListeners else {
       return .tooManyListeners(event: new.name, count: listeners.count)
     }
-    needs.records += 1 + 2 * listeners.count
+    needs.records += 1 + 2 * min(listeners.count, StateMachine.maxListeners + 1)
     guard version.follows(.publishingIsChecked) else { return nil }
     if let refusal = refuseByType(new, at: path()) { return refusal }
     guard !listeners.isEmpty || new.notBefore != nil else { return nil }
     let event = EventRecord(new, origin, id: .none, at: time)
+    if hasTeams { listeners.removeAll { !hears($0, event) } }
     for listener in listeners {
       needs.work += listener.options.matcher?.maxPredicateWork(for: event) ?? 0
       if needs.work > StateMachine.maxFilterWork { return .filtersTooCostly(path()) }
+    }
+    if listeners.count > StateMachine.maxListeners {
+      var work = 0
+      let count = listeners.count { $0.passesFilter(event, work: &work) }
+      if count > StateMachine.maxListeners {
+        return .tooManyListeners(event: new.name, count: count)
+      }
     }
     guard new.notBefore != nil else { return nil }
     needs.delayed += 1
@@ -123,10 +131,14 @@ extension StateMachine {
   /// Assigns an event its offset and starts its listeners.
   mutating func append(_ event: inout EventRecord, work: inout Int, _ output: inout ApplyOutput) {
     appendWithoutListeners(&event, &output)
-    let listeners = events.listeners(of: event.name)
+    var listeners = events.listeners(of: event.name)
     guard !listeners.isEmpty else { return }
+    let isFiltered = countsMatchingListeners
+    if isFiltered {
+      listeners.removeAll { !hears($0, event) || !$0.passesFilter(event, work: &work) }
+    }
     for listener in listeners.prefix(StateMachine.maxListeners)
-    where listener.passesFilter(event, work: &work) {
+    where isFiltered || listener.passesFilter(event, work: &work) {
       start(listener, for: event, isReplay: false, &output)
     }
     // `refuse` rejects events with too many listeners, so this happens only for system events or
@@ -136,6 +148,13 @@ extension StateMachine {
         listener, event, "TOO_MANY_LISTENERS",
         leftOut: listeners.count - StateMachine.maxListeners, &output)
     }
+    for listener in listeners.dropFirst(StateMachine.maxListeners + 1) where isFiltered {
+      noteDrop(of: event, by: listener, "TOO_MANY_LISTENERS", &output)
+    }
+  }
+
+  private var countsMatchingListeners: Bool {
+    version.follows(.matchingListeners) && !mutations.contains(.countsEveryListener)
   }
 
   mutating func appendWithoutListeners(_ event: inout EventRecord, _ output: inout ApplyOutput) {

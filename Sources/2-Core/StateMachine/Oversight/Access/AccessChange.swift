@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// A change to the access table, made on a copy. It takes effect entirely or not at all, so that
@@ -39,6 +40,15 @@ struct AccessChange {
   mutating func remove(_ binding: BindingRecord) {
     table.remove(binding)
     write(.binding, binding.id, nil)
+  }
+
+  mutating func set(_ team: Team?, named name: String) {
+    writes.append(table.teams.set(team, named: name))
+  }
+
+  mutating func set(_ owners: HostOwners, ofHost name: String) {
+    guard owners != table.teams.hosts[name] ?? HostOwners() else { return }
+    writes.append(table.teams.set(owners, ofHost: name))
   }
 
   private mutating func write(_ kind: Keys.Kind, _ id: RecordID, _ value: Bytes?) {

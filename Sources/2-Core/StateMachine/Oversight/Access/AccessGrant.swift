@@ -7,6 +7,8 @@ public struct AccessTarget: Hashable, Sendable {
   var module = ""
   var queue = ""
   var name = ""
+  /// Set for a team itself, and for its pools and secrets, which no other kind of narrowed binding covers.
+  var team = ""
 
   /// The target of records that belong to no module, queue or name. No narrowed binding covers it.
   static let cluster = AccessTarget()
@@ -23,9 +25,23 @@ public struct AccessGrant: Hashable, Sendable {
   /// The owner whose jobs a syncer may apply. It is empty for all other roles.
   public internal(set) var owner = ""
 
-  public var isNarrowed: Bool { !(modules.isEmpty && queues.isEmpty && names.isEmpty) }
+  public internal(set) var team = ""
+
+  public var isNarrowed: Bool { !team.isEmpty || hasLists }
+  var isOverWholeTeam: Bool { !team.isEmpty && !hasLists }
+  private var hasLists: Bool { !(modules.isEmpty && queues.isEmpty && names.isEmpty) }
+
+  /// Whether the grant is limited to a team, or to some of its modules.
+  func names(team name: String) -> Bool {
+    team == name || modules.contains { TeamName.owning($0) == name }
+  }
 
   func covers(_ target: AccessTarget) -> Bool {
+    if !team.isEmpty, team != target.team,
+      team != TeamName.owning(module: target.module, queue: target.queue, name: target.name)
+    {
+      return false
+    }
     guard modules.isEmpty || modules.contains(target.module),
       queues.isEmpty || queues.contains(target.queue)
     else { return false }
@@ -35,9 +51,13 @@ public struct AccessGrant: Hashable, Sendable {
 }
 
 extension AccessGrant {
+  /// The bit in the stored role that indicates that the name of a team follows.
+  private static let teamBit: UInt64 = 64
+
   func write(to record: inout RecordWriter) {
     record.text(binding)
-    record.number(Int(role.rawValue))
+    record.number(UInt64(role.rawValue) | (team.isEmpty ? 0 : Self.teamBit))
+    if !team.isEmpty { record.text(team) }
     for list in [modules, queues, names] {
       record.number(list.count)
       for item in list { record.text(item) }
@@ -47,7 +67,9 @@ extension AccessGrant {
 
   init(from record: inout RecordReader) {
     binding = record.text()
-    role = Access.Role(rawValue: Int32(truncatingIfNeeded: record.number()))
+    let stored = record.number()
+    role = Access.Role(rawValue: Int32(truncatingIfNeeded: stored & ~Self.teamBit))
+    if stored & Self.teamBit != 0 { team = record.text() }
     modules = record.texts()
     queues = record.texts()
     names = record.texts()

@@ -28,6 +28,20 @@ public struct AccessRights: Hashable, Sendable {
 
   public var mayApplyJobs: Bool { isSyncer || has(.operator) }
 
+  /// Whether a grant gives the operator role over a team. Its operators may call some methods of admins.
+  public var operatesTeam: Bool { grants.contains { $0.role == .operator && !$0.team.isEmpty } }
+
+  func operatesTeam(of target: AccessTarget) -> Bool {
+    grants.contains { $0.role == .operator && !$0.team.isEmpty && $0.covers(target) }
+  }
+
+  /// Returns the teams over which the principal has one of the roles. Returns nil if there are none, or if
+  /// it also has such a role elsewhere.
+  func onlyTeams(as roles: [Access.Role]) -> [String]? {
+    let teams = Set(grants.filter { roles.contains(where: $0.role.covers) }.map(\.team))
+    return teams.isEmpty || teams.contains("") ? nil : teams.sorted()
+  }
+
   func isRunner(over target: AccessTarget) -> Bool {
     grants.contains { $0.role == .runner && $0.covers(target) }
   }
@@ -46,7 +60,7 @@ public struct AccessRights: Hashable, Sendable {
     grants.contains { grant in
       // An admin's patterns match job names, so they must not be applied to handler names.
       let name = grant.role == .worker ? handler : ""
-      return grant.role.covers(.worker)
+      return grant.role.covers(.worker) && (grant.team.isEmpty || !module.isEmpty)
         && grant.covers(AccessTarget(module: module, queue: queue, name: name))
     }
   }
@@ -61,9 +75,20 @@ extension Access.Role {
   /// Returns the role that may call a method of operators, although it may call no other.
   public static func specialist(for method: some StringProtocol) -> Access.Role? {
     switch String(method) {
-    case "ApplyJobs": .syncer
+    case "ApplyJobs", "RecordSync": .syncer
     case "ApproveExecution", "RefuseExecution": .approver
     default: nil
+    }
+  }
+
+  /// Whether a team's operators may call the method for what the team owns, although it otherwise needs
+  /// the admin role or a role for the whole cluster.
+  public static func isOpenToTeams(_ method: some StringProtocol) -> Bool {
+    switch String(method) {
+    case "DeleteJob", "DeleteModule", "CreatePool", "UpdatePool", "DeletePool", "CreateSecret",
+      "GetSecret", "ListSecrets", "UpdateSecret", "DeleteSecret":
+      true
+    default: false
     }
   }
 }

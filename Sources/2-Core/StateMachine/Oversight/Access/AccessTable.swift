@@ -18,6 +18,9 @@ public struct AccessTable: Sendable {
   /// The users of issuers, in the order of their last sign-in.
   var identities = ResourceTable<IdentityRecord>()
   var revocations = ResourceTable<RevocationRecord>()
+  var teams = TeamTable()
+  /// For each module, the number of bindings that let somebody with a narrowed role change its code.
+  private var delegations: [String: Int] = [:]
   private var tokenIDs: [Credential: RecordID] = [:]
   private var accounts: [String: Account] = [:]
 
@@ -56,6 +59,36 @@ public struct AccessTable: Sendable {
     var quota = QuotaLimits()
     for binding in effectiveBindings(of: principal) where isOn { quota.lower(to: binding.quota) }
     return quota
+  }
+
+  /// Whether a module has operators or syncers of its own.
+  func isDelegated(_ module: String) -> Bool { delegations[module] != nil }
+
+  private mutating func countDelegations(of id: RecordID, _ change: Int) {
+    let index = bindings.lowerBound(where: { $0.id < id })
+    guard index < bindings.count, bindings[index].id == id, case let grant = bindings[index].grant,
+      grant.role.covers(.operator) || grant.role == .syncer
+    else { return }
+    for module in grant.modules {
+      let count = delegations[module, default: 0] + change
+      delegations[module] = count == 0 ? nil : count
+    }
+  }
+
+  /// Whether a principal is the named person, or was in the named group at the last sign-in.
+  func isOrBelongs(_ principal: String, to name: String) -> Bool {
+    let name = withIssuer(name)
+    return isSamePerson(principal, name)
+      || identity(of: principal)?.groups.hasBytes(of: name) == true
+  }
+
+  /// Completes `group:NAME` if there is only one issuer. Any other text is returned unchanged.
+  func withIssuer(_ text: String) -> String {
+    let name = text.utf8.dropFirst("group:".utf8.count)
+    guard text.utf8.starts(with: "group:".utf8), issuers.all.count == 1,
+      (name.firstIndex(of: UInt8(ascii: "/")) ?? name.startIndex) == name.startIndex
+    else { return text }
+    return "group:\(issuers.all[0].name)/\(String(decoding: name, as: UTF8.self))"
   }
 
   func bindings(of principal: String) -> [BindingRecord] { accounts[principal]?.bindings ?? [] }
@@ -171,11 +204,14 @@ public struct AccessTable: Sendable {
         sorted.insert(binding, at: index)
       }
     }
+    countDelegations(of: binding.id, -1)
     put(into: &bindings)
+    countDelegations(of: binding.id, 1)
     put(into: &accounts[binding.principal, default: Account()].bindings)
   }
 
   mutating func remove(_ binding: BindingRecord) {
+    countDelegations(of: binding.id, -1)
     bindings.remove(at: bindings.lowerBound(where: { $0.id < binding.id }))
     accounts[binding.principal]?.bindings.removeAll { $0.id == binding.id }
     if bindings(of: binding.principal).isEmpty { accounts[binding.principal] = nil }

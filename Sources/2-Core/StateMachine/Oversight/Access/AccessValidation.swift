@@ -78,14 +78,25 @@ enum AccessValidation {
     guard Access.Role.grantable.contains(message.role),
       version.follows(.syncing) || ![.syncer, .approver].contains(message.role)
     else { throw .unknownValue("binding.role", value: message.role.rawValue) }
-    let owner = version.follows(.syncing) ? message.owner : ""
+    var owner = version.follows(.syncing) ? message.owner : ""
+    let team = version.follows(.teams) ? message.team : ""
+    if !team.isEmpty, message.role == .admin || message.role == .backup {
+      throw .exclusive("binding.team", other: "role=\(message.role.name)")
+    }
+    if !team.isEmpty, message.role == .syncer {
+      let own = TeamName.owner(ofFilesOf: team)
+      guard owner.isEmpty || owner == own else { throw .exclusive("binding.owner", other: "team") }
+      owner = own
+    }
     guard owner.isEmpty != (message.role == .syncer) else {
       throw owner.isEmpty
         ? .required("binding.owner")
         : .exclusive("binding.owner", other: "role=\(message.role.name)")
     }
     try Bounds.check(text: owner, "binding.owner", Names.maximum)
-    let name = message.name.isEmpty ? "\(holder)-\(message.role.name)" : message.name
+    // A long holder ends with its hash, so the end is what keeps the names apart.
+    let subject = team.isEmpty ? holder : "\(team).\(holder.suffix(80))"
+    let name = message.name.isEmpty ? "\(subject)-\(message.role.name)" : message.name
     if let refusal = Names.refuse(name, "binding.name") { throw refusal }
     for (field, list) in [
       ("binding.modules", message.modules), ("binding.queues", message.queues),
@@ -110,7 +121,7 @@ enum AccessValidation {
     }
     let grant = AccessGrant(
       binding: name, role: message.role, modules: message.modules, queues: message.queues,
-      names: message.names, owner: owner)
+      names: message.names, owner: owner, team: team)
     return BindingRecord(
       principal: message.principal, grant: grant, quota: try quota(message.quota ?? .init()))
   }

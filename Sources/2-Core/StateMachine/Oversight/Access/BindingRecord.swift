@@ -38,7 +38,7 @@ struct BindingRecord: Hashable, Sendable {
     binding.modules = grant.modules
     binding.queues = grant.queues
     binding.names = grant.names
-    binding.owner = grant.owner
+    (binding.owner, binding.team) = (grant.owner, grant.team)
     if quota != QuotaLimits() {
       binding.quota = Binding.Quota(
         callsPerSecond: UInt32(clamping: quota.callsPerSecond),

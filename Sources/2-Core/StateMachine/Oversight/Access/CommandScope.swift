@@ -14,6 +14,8 @@ struct CommandScope {
     /// The role needed for this item, if it differs from the command's role.
     var role: Access.Role?
     var rule: Denial.Rule?
+    /// Whether the operators of the target's team need no higher role.
+    var isOpenToTeam = false
 
     static func changing(module: String) -> Item {
       Item(kind: .module, name: module, target: AccessTarget(module: module), isLookedUp: false)

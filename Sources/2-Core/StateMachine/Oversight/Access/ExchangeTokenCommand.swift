@@ -13,6 +13,8 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
   var secretHash: Bytes
   /// When the ID token was issued. Nil if the leader has just fetched it, and before machine version 11.
   public var issued: Instant?
+  /// When an ID token that the leader has just fetched says it was issued. Nil before machine version 12.
+  public var fetched: Instant?
 
   public init(
     issuer: String, issuerVersion: UInt64, displayName: String, groups: [String], secretHash: Bytes
@@ -23,13 +25,13 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter()
-    record.byte(issued == nil ? 1 : 2)
+    record.byte(issued != nil ? 2 : fetched != nil ? 3 : 1)
     record.text(issuer)
     record.number(issuerVersion)
     record.text(displayName)
     record.texts(groups)
     record.blob(secretHash)
-    if let issued { record.time(issued) }
+    if let time = issued ?? fetched { record.time(time) }
     return record.bytes
   }
 
@@ -37,11 +39,12 @@ public struct ExchangeTokenCommand: Hashable, Sendable {
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard (1...3).contains(format) else { return nil }
     self.init(
       issuer: record.text(), issuerVersion: record.number(), displayName: record.text(),
       groups: record.texts(), secretHash: record.blob())
     if format == 2 { issued = record.time() }
+    if format == 3 { fetched = record.time() }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -13,6 +13,11 @@ struct IdentityRecord: StoredResource {
   /// The principals of the user's groups that had a binding, sorted by their bytes.
   var groups: [String]
   var signInTime: Instant
+  /// The `iat` of the newest ID token, from machine version 12 on. Some providers set it back by minutes,
+  /// so it can be compared only with that of other tokens.
+  var tokenTime: Instant?
+  /// By how much the provider set back the last token that the leader fetched itself.
+  var backdating = TimeSpan.zero
 
   var version: UInt64 { 1 }
 }
@@ -25,6 +30,10 @@ extension IdentityRecord {
     record.text(displayName)
     record.texts(groups)
     record.time(signInTime)
+    if let tokenTime {
+      record.time(tokenTime)
+      record.duration(backdating)
+    }
     return record.bytes
   }
 
@@ -34,6 +43,7 @@ extension IdentityRecord {
     self.init(
       id: id, name: record.text(), displayName: record.text(), groups: record.texts(),
       signInTime: record.time())
+    if !record.isAtEnd { (tokenTime, backdating) = (record.time(), record.duration()) }
     if record.isDamaged { return nil }
   }
 }

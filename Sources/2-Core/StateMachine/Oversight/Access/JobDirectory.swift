@@ -42,6 +42,21 @@ struct JobDirectory: Sendable {
     guard let id = ids[name], renamed.latest[id]?.id ?? id < record else { return .cluster }
     return target(of: id)
   }
+
+  /// The first parts of the system events that `subject` attributes to a record.
+  static let subjects = ["job", "execution", "schedule", "listener", "module", "queue", "consumer"]
+
+  /// Returns the record that a system event describes, or nil if it describes the cluster.
+  func subject(ofSystemEvent name: String, _ key: String, _ id: RecordID) -> AccessTarget? {
+    switch name.prefix(while: { $0 != "." }) {
+    case "job", "execution", "schedule", "listener":
+      target(named: String(key.prefix { $0 != "/" }), in: id)
+    case "module": AccessTarget(module: key)
+    case "queue": AccessTarget(queue: key)
+    case "consumer": AccessTarget(name: key)
+    default: nil
+    }
+  }
 }
 
 extension JobDefinition {

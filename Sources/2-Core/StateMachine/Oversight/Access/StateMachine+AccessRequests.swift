@@ -26,6 +26,7 @@ extension StateMachine {
   mutating func disableAccess(
     _ request: DisableAccessRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    if let team = access.teams.all.keys.min() { throw .team(TeamRefusal(.accessNeeded, team)) }
     var change = AccessChange(access)
     change.setOn(false)
     try commit(change, &output)
@@ -47,7 +48,7 @@ extension StateMachine {
   private mutating func add(
     _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> CreateTokenResponse {
-    try checkMayCreateTokens(command)
+    if !isForWorker(request) { try checkMayCreateTokens(command) }
     let isPersonal = version.follows(.people) && access.isUser(request.token?.principal ?? "")
     var token = try AccessValidation.token(request, at: time, isPersonal: isPersonal)
     if !command.isByOwner { try access.checkAdmission(of: token.principal, issued: .distantFuture) }
@@ -90,6 +91,16 @@ extension StateMachine {
     if version.follows(.singleSignOn), ExternalPrincipal(command.principal) != nil {
       throw .signIn(.lastingToken)
     }
+  }
+
+  /// A worker's token cannot manage anything, so an issuer's admins may create one to join a host.
+  private func isForWorker(_ request: CreateTokenRequest) -> Bool {
+    guard version.follows(.providerTimes), let who = request.token?.principal,
+      ExternalPrincipal(who) == nil, request.binding?.principal ?? who == who
+    else { return false }
+    let roles =
+      access.bindings(of: who).map(\.grant.role) + [request.binding?.role].compactMap(\.self)
+    return !roles.isEmpty && roles.allSatisfy { $0 == .worker }
   }
 
   mutating func rotateToken(
@@ -138,6 +149,8 @@ extension StateMachine {
     _ request: RevokeTokenRequest, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     var change = AccessChange(access)
+    let names =
+      version.follows(.providerTimes) ? access.aliases(of: request.principal) : [request.principal]
     if request.principal.isEmpty {
       guard let token = access.token(try id(request.token, "token")) else {
         throw .notFound(.token, name: request.token)
@@ -146,8 +159,8 @@ extension StateMachine {
       change.remove(token)
     } else {
       guard request.token.isEmpty else { throw .exclusive("token", other: "principal") }
-      let tokens = access.tokens.filter { $0.principal == request.principal }
-      let bindings = access.bindings(of: request.principal)
+      let tokens = access.tokens.filter { names.contains($0.principal) }
+      let bindings = names.flatMap(access.bindings(of:))
       guard !tokens.isEmpty || !bindings.isEmpty || access.identity(of: request.principal) != nil
       else {
         throw .notFound(.principal, name: request.principal)
@@ -157,7 +170,7 @@ extension StateMachine {
     }
     try commit(change, &output)
     if version.follows(.people), !request.principal.isEmpty {
-      recordRevocation(of: request.principal, &output)
+      for name in names { recordRevocation(of: name, &output) }
     } else {
       forgetIdentity(of: request.principal, &output)
     }
@@ -176,10 +189,26 @@ extension StateMachine {
     return answer(output) { binding.message.encoded() }
   }
 
-  private mutating func add(
+  mutating func add(
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
+    var message = message
+    if version.follows(.teams) {
+      message.principal = access.withIssuer(message.principal)
+      if !message.team.isEmpty, change.table.teams.all[message.team] == nil {
+        throw .unknownReference("binding.team", kind: .team, name: message.team)
+      }
+    }
     var binding = try AccessValidation.binding(message, at: version)
+    // Otherwise an issuer's admin could turn a worker's token into a lasting one for any role.
+    if message.role != .worker, version.follows(.providerTimes),
+      access.tokens.contains(where: {
+        $0.principal == message.principal && $0.signIn == nil
+          && ExternalPrincipal($0.creator) != nil
+      })
+    {
+      try checkMayCreateTokens(command)
+    }
     if let name = ExternalPrincipal(binding.principal)?.issuer,
       access.issuers.index(named: name) == nil
     {
@@ -204,7 +233,10 @@ extension StateMachine {
         change.remove(known)
       }
       try checkRoom(for: .binding, access.bindings.count, command)
-      let count = access.bindings(of: binding.principal).count
+      // The syncer of a repository has a binding for every team.
+      let count = access.bindings(of: binding.principal).count {
+        $0.grant.role != .syncer || $0.grant.team.isEmpty
+      }
       guard count < StateMachine.maxBindingsOfOne || command.isByOwner else {
         throw .tooMany("binding", count: count + 1, maximum: StateMachine.maxBindingsOfOne)
       }

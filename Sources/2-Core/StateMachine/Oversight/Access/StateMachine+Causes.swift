@@ -15,10 +15,10 @@ extension StateMachine {
   /// Keeps an event's undeclared values from the jobs of a listener's steps, unless its sender could
   /// have passed them directly.
   func limitSender(of event: EventRecord, _ new: inout NewExecution) {
-    guard version.follows(.sixRules), event.source != StateMachine.systemSource else { return }
-    let (rights, steps) = (
-      access.rights(of: event.principal), flowDefinition(of: new.job)?.steps ?? []
-    )
+    guard version.follows(.sixRules), event.source != StateMachine.systemSource,
+      !mutations.contains(.trustsEverySender)
+    else { return }
+    let (rights, steps) = (rights(ofSenderOf: event), flowDefinition(of: new.job)?.steps ?? [])
     guard jobsOfSteps(steps).contains(where: { !rights.has(.operator, over: target(ofJob: $0)) })
     else { return }
     new.options.flow = new.options.flow ?? FlowOptions()
@@ -71,6 +71,7 @@ extension StateMachine {
     let (rights, definition) = (access.rights(of: person), jobs[version: slot].definition)
     func controls(_ job: AccessTarget) -> Bool {
       rights.has(.operator, over: job) || syncs(rights, job: job.name)
+        || mayUseThroughTeam(rights, job: job.name)
     }
     guard !rights.hasEverywhere(.operator), controls(definition.target) else { return [] }
     return jobsCaused(byStarting: definition, with: payload).filter {

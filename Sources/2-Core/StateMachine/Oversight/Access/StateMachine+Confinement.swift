@@ -3,11 +3,10 @@ import Units
 
 /// Implements the `confine_roles` setting. A module may use the events and the queue that are named
 /// after it, and those that its stored manifest names. Using any other event or queue requires a
-/// right over that event or queue.
+/// right over that event or queue. A team's modules have the team's boundary instead.
 extension StateMachine {
-  private typealias Item = CommandScope.Item
-
-  var confinesRoles: Bool { settings.confineRoles != 0 && access.isOn }
+  /// In a cluster with teams, the other narrowed roles are confined too.
+  var confinesRoles: Bool { (settings.confineRoles != 0 || hasTeams) && access.isOn }
 
   /// Returns the additional scope that a command needs after its principal has passed the check of
   /// `scope`.
@@ -26,7 +25,12 @@ extension StateMachine {
         .map {
           AccessTarget(module: manifest.name, queue: $0.queue, name: $0.name)
         }
-      items = eventItems(of: manifest)
+      for handler in manifest.handlers where version.follows(.teams) {
+        targets += handler.schedules.filter { !$0.queue.isEmpty }.map {
+          AccessTarget(module: manifest.name, queue: $0.queue, name: handler.definition.name)
+        }
+      }
+      if access.teams.owner(of: manifest.name) == nil { items = eventItems(of: manifest) }
     }
     return CommandScope(
       items + targets.filter { !$0.name.isEmpty }.flatMap { self.items(placing: $0, rights, role) })
@@ -46,8 +50,11 @@ extension StateMachine {
       items.append(.changing(module: job.module))
     }
     if ![present.queue, job.module, JobDefinition().queue].contains(job.queue),
-      grants.allSatisfy(\.queues.isEmpty),
-      !storedModule(job.module).definitions.contains(where: { $0.queue == job.queue })
+      grants.allSatisfy(\.queues.isEmpty), access.teams.owner(of: job.module) == nil,
+      case let stored = storedModule(job.module),
+      !stored.definitions.contains(where: { $0.queue == job.queue }),
+      !version.follows(.teams)
+        || !stored.handlers.contains(where: { $0.schedules.contains { $0.queue == job.queue } })
     {
       items.append(item(queue: job.queue))
     }
@@ -56,7 +63,8 @@ extension StateMachine {
 
   /// Returns the rights that new listeners need. A module's listeners need none for its own events.
   func eventItems(listeningTo patterns: [String], in module: String) -> [CommandScope.Item] {
-    patterns.map { item(reading: $0, selectsRuntime: true) }
+    guard access.teams.owner(of: module) == nil else { return [] }
+    return patterns.map { item(reading: $0, selectsRuntime: true) }
       .filter { $0.target == .cluster || !$0.name.isEvent(ofModule: module) }
   }
 
@@ -87,10 +95,15 @@ extension StateMachine {
   func checkEmitted(_ events: [NewEvent], by execution: LiveExecution, in session: RecordID)
     throws(Refusal)
   {
-    guard confinesRoles, !events.isEmpty, let position = sessions.index(of: session) else { return }
+    guard !events.isEmpty else { return }
+    try checkEffects(of: events, by: execution)
+    guard confinesRoles, let position = sessions.index(of: session) else { return }
     let name = jobs[version: execution.version].definition.module
     let (module, rights) = (storedModule(name), access.rights(of: sessions[position].principal))
-    for (index, event) in events.enumerated() {
+    guard access.teams.owner(of: name) == nil else { return }
+    // Without the setting, existing jobs may still emit every event that belongs to no team.
+    for (index, event) in events.enumerated()
+    where settings.confineRoles != 0 || name.isEmpty && access.teams.owner(of: event.name) != nil {
       let isAllowed =
         name.isEmpty
         ? rights.hasEverywhere(.worker)

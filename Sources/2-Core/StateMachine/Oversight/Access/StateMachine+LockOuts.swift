@@ -23,8 +23,30 @@ extension AccessTable {
     if records.contains(where: { issued <= $0.time }) { throw .signIn(.issuedBeforeRevocation) }
   }
 
+  /// Returns the name under which an email address is locked out before anybody has signed in with it.
+  public static func principal(ofAddress address: String) -> String {
+    let lower = address.utf8.map { Names.isCapital($0) ? $0 | 0x20 : $0 }
+    return addressPrefix + String(decoding: lower, as: UTF8.self)
+  }
+
+  fileprivate static let addressPrefix = "address:"
+
+  /// Returns the time of the last ID token with which a user signed in, if that is known.
+  public func lastTokenTime(of principal: String) -> Instant? { identity(of: principal)?.tokenTime }
+
+  /// Whether the user has a token that an admin created, which acts with the user's stored groups.
+  public func hasPersonalToken(_ principal: String) -> Bool {
+    tokens.contains { $0.principal == principal && $0.signIn == nil }
+  }
+
+  /// Returns the time that an ID token of this user would have if it were issued at `now`.
+  fileprivate func tokenTime(of principal: String, at now: Instant) -> Instant {
+    guard let user = identity(of: principal), let last = user.tokenTime else { return now }
+    return max(now - user.backdating, min(last, now))
+  }
+
   /// Returns the principal, and the same user's principals at the provider's other or former issuers.
-  fileprivate func aliases(of principal: String) -> [String] {
+  func aliases(of principal: String) -> [String] {
     guard let user = ExternalPrincipal(principal) else { return [principal] }
     let (all, url) = (issuers.all.map { "user:\($0.name)/\(user.name)" }, issuerURL(of: principal))
     let current = [principal] + all.filter { $0 != principal && issuerURL(of: $0) == url }
@@ -46,7 +68,9 @@ extension StateMachine {
     guard !who.isEmpty else { throw .required("principal") }
     // A group may give a role to a user who has never signed in.
     guard ExternalPrincipal(who)?.kind != .group,
-      access.isUser(who) || access.isLocked(who) || !access.bindings(of: who).isEmpty
+      version.follows(.providerTimes) && who.utf8.starts(with: AccessTable.addressPrefix.utf8)
+        && who.utf8.count <= 300 || access.isUser(who) || access.isLocked(who)
+        || !access.bindings(of: who).isEmpty
         || access.tokens.contains(where: { $0.principal == who })
     else { throw .notFound(.principal, name: who) }
     let names = access.aliases(of: who).filter { access.isLocked($0) != request.locked }
@@ -57,16 +81,34 @@ extension StateMachine {
     }
     for name in names {
       // An ID token's time is in whole seconds, and one from just after the unlocking must be accepted.
-      let cutoff = request.locked ? time : time - .seconds(1)
+      let cutoff = access.tokenTime(of: name, at: request.locked ? time : time - .seconds(1))
       setRevocation(of: name, request.locked ? .locked : .readmitted, cutoff, &output)
     }
-    return answer(output) { access.person(who).encoded() }
+    return answer(output) {
+      var person = access.person(who)
+      if request.locked { person.leftBehind = leftBehind(by: access.aliases(of: who)) }
+      return person.encoded()
+    }
+  }
+
+  /// Describes the first of the schedules and tokens that keep working without the person.
+  private func leftBehind(by names: [String]) -> [String] {
+    let own = schedules.schedules.indices.filter {
+      schedules[$0].isActive && schedules[$0].next != .distantFuture
+        && schedules[$0].authors?.value.names.contains(where: names.contains) == true
+    }
+    let tokens = access.tokens.filter {
+      names.contains($0.creator) && $0.signIn == nil && $0.end > time
+    }
+    return own.prefix(50).map { "schedule \(scheduleKey($0))" }
+      + tokens.prefix(50).map { "token \($0.id) of \($0.principal)" }
   }
 
   /// Keeps the user's address, which earlier records still show.
   mutating func recordRevocation(of principal: String, _ output: inout ApplyOutput) {
     if let index = access.identities.index(named: principal) { forgetGroups(at: index, &output) }
-    setRevocation(of: principal, access.isLocked(principal) ? .locked : .revoked, time, &output)
+    let cutoff = access.tokenTime(of: principal, at: time)
+    setRevocation(of: principal, access.isLocked(principal) ? .locked : .revoked, cutoff, &output)
   }
 
   mutating func readmit(_ principal: String, _ output: inout ApplyOutput) {

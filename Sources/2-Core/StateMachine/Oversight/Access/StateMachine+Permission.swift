@@ -5,6 +5,7 @@ public struct Denial: Hashable, Sendable {
   /// A reason for which a call needs more than the usual role of its method.
   public enum Rule: Hashable, Sendable {
     case otherOwner, jobOutsideSet, stepOutsideSet, moduleNotGranted, ownerChange, adminOnlyModule
+    case furtherHost, teamSecret, approvedJob
   }
 
   public var rule: Rule?
@@ -43,13 +44,17 @@ extension StateMachine {
     guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
     let principal = command.principal
     let rights = access.rights(of: principal)
-    if command.kind == .applyJobs, try isReadOnlyCheck(command, rights) { return nil }
+    if command.kind == .applyJobs, try isReadOnlyCheck(command, rights) {
+      try checkAsSyncers(command)
+      return nil
+    }
     // A principal without a binding may still sign in, and see that it has no rights.
     let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
     let isRunner = rights.isRunner && command.kind.admitsRunners
     guard
       isOpen || isRunner || rights.has(method.role)
         || Access.Role.specialist(for: method.name).map(rights.has) == true
+        || rights.operatesTeam && Access.Role.isOpenToTeams(method.name)
     else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
@@ -81,6 +86,7 @@ extension StateMachine {
     for item in scope.items {
       let role = item.role ?? method.role
       if rights.has(role, over: item.target) { continue }
+      if item.isOpenToTeam, rights.operatesTeam(of: item.target) { continue }
       if item.isLookedUp, item.target == .cluster || !rights.has(.viewer, over: item.target) {
         throw .notFound(item.kind, name: item.name)
       }
@@ -88,6 +94,23 @@ extension StateMachine {
         Denial(
           principal, rights, method: method.name, needs: role, for: item.kind, named: item.name,
           rule: item.rule))
+    }
+  }
+
+  /// Returns the grant with which a team's operator may call a method that is open to teams. An empty name
+  /// stands for any record. Used by `CheckAccess`.
+  public func teamGrant(of rights: AccessRights, method: String, named name: String) -> AccessGrant?
+  {
+    let item: CommandScope.Item =
+      switch method {
+      case "DeleteJob": removing(jobs.slot(nameOrID: name).map { [$0] } ?? [], item(job: name))
+      case "DeleteModule": scope(deletingModule: name).items[0]
+      case "CreatePool", "UpdatePool", "DeletePool": scope(pool: name).items[0]
+      default: scope(secret: name).items[0]
+      }
+    return rights.grants.first {
+      $0.role == .operator && !$0.team.isEmpty
+        && (name.isEmpty || item.isOpenToTeam && $0.covers(item.target))
     }
   }
 

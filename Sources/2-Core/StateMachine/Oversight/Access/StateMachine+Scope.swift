@@ -4,7 +4,7 @@ import Units
 /// Finds the records that a command touches. An unknown name gets the cluster as its target, which
 /// no narrowed binding covers.
 extension StateMachine {
-  private typealias Item = CommandScope.Item
+  typealias Item = CommandScope.Item
 
   /// The switch has no default, so a new command kind does not compile until its scope is defined
   /// here.
@@ -23,7 +23,9 @@ extension StateMachine {
       return CommandScope(updating(request)).adding(
         codeItems(of: request) + scheduleItems(of: command))
     case .renameJob: return scope(renaming: try read(RenameJobRequest.self))
-    case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
+    case .deleteJob:
+      let name = try read(DeleteJobRequest.self).job
+      items = [removing(jobs.slot(nameOrID: name).map { [$0] } ?? [], item(job: name))]
     case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
     case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]
     case .applyJobs:
@@ -111,7 +113,9 @@ extension StateMachine {
       let request = try read(DrainHostRequest.self)
       return .cluster(
         request.host + (request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""))
-    case .addHost: return .cluster(try read(AddHostRequest.self).host)
+    case .addHost:
+      let request = try read(AddHostRequest.self)
+      return .cluster(request.host + (request.owners.map { " " + subject($0) } ?? ""))
     case .forgetHost:
       let name = try read(ForgetHostRequest.self).host
       var whole = CommandScope.cluster(name)
@@ -164,9 +168,13 @@ extension StateMachine {
     case .discardNotices: return .cluster(try read(DiscardNoticesRequest.self).recipient)
     case .sealNotices, .settleNotices, .recordHeartbeat, .recordFindings: return .cluster()
 
-    case .createSecret: return .cluster(try read(CreateSecretRequest.self).secret?.name ?? "")
-    case .updateSecret: return .cluster(try read(UpdateSecretRequest.self).secret?.name ?? "")
-    case .deleteSecret: return .cluster(secretName(try read(DeleteSecretRequest.self).secret))
+    case .createSecret:
+      let secret = try read(CreateSecretRequest.self).secret
+      return scope(secret: secret?.name ?? "", secret)
+    case .updateSecret:
+      let request = try read(UpdateSecretRequest.self)
+      return scope(secret: request.secret?.name ?? "", request.secret, mask: request.updateMask)
+    case .deleteSecret: return scope(secret: secretName(try read(DeleteSecretRequest.self).secret))
     case .resealSecrets:
       return .cluster(try command.decode(ResealCommand.init(decoding:)).key.description)
     // This command requires the caller's own session, and writes its own audit event for each
@@ -195,7 +203,7 @@ extension StateMachine {
       return scope(module: name, and: module.definitions.flatMap { replacing($0.name) })
         .adding(approvalItems(deploying: foreign, in: module.name))
     case .disableModule: return scope(module: try read(DisableModuleRequest.self).module)
-    case .deleteModule: return scope(module: try read(DeleteModuleRequest.self).module)
+    case .deleteModule: return scope(deletingModule: try read(DeleteModuleRequest.self).module)
 
     case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
     case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
@@ -238,6 +246,21 @@ extension StateMachine {
       return .cluster("\(issuer.name) url=\(issuer.url)")
     case .updateIssuer: return .cluster(try read(UpdateIssuerRequest.self).issuer?.name ?? "")
     case .deleteIssuer: return .cluster(try read(DeleteIssuerRequest.self).issuer)
+    case .createTeam: return .cluster(subject(try read(CreateTeamRequest.self).team ?? Team()))
+    case .updateTeam:
+      let request = try read(UpdateTeamRequest.self)
+      return .cluster(subject(request.team ?? Team(), mask: request.updateMask))
+    case .deleteTeam: return .cluster(try read(DeleteTeamRequest.self).team)
+    case .assignHost:
+      let request = try read(AssignHostRequest.self)
+      return .cluster("\(request.host) \(subject(request.owners.orEmpty))")
+    case .recordSync:
+      let name = try read(RecordSyncRequest.self).team
+      var item = Item(kind: .team, name: name, target: AccessTarget(team: name))
+      if access.rights(of: command.principal).has(.syncer, over: item.target) {
+        item.role = .syncer
+      }
+      return CommandScope([item], subject: nil)
     case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)
     case .enableAccess: return .cluster(try read(EnableAccessRequest.self).principal)
     case .updateSettings:
@@ -266,7 +289,7 @@ extension StateMachine {
     jobs.slot(nameOrID: text).map { jobs.directory.target(of: jobs[job: $0].id) } ?? .cluster
   }
 
-  private func item(job text: String) -> Item {
+  func item(job text: String) -> Item {
     Item(kind: .job, name: text, target: target(ofJob: text))
   }
 
@@ -278,7 +301,7 @@ extension StateMachine {
     return [own, moved]
   }
 
-  private func defining(_ job: Job) -> [Item] {
+  func defining(_ job: Job) -> [Item] {
     let target = AccessTarget(
       module: item(module: job.module).target.module,
       queue: job.queue.isEmpty ? JobDefinition().queue : job.queue, name: job.name)
@@ -306,7 +329,17 @@ extension StateMachine {
     let defined = request.jobs.prefix(StateMachine.maxJobs)
     let restored = defined.compactMap { restoredJob(named: $0.name, by: request) }
     return defined.flatMap { defining($0) }
-      + (prunedJobs(request) + restored).map { unnamedItem(of: $0, role: .admin) }
+      + (prunedJobs(request) + restored).map { removing([$0], unnamedItem(of: $0, role: .admin)) }
+  }
+
+  /// A team's operators may remove its jobs, but must not evade an approval rule by creating its job again.
+  func removing(_ slots: [Int32], _ item: Item) -> Item {
+    var item = item
+    item.isOpenToTeam = slots.allSatisfy { requestRules(of: $0)?.approval == nil }
+    if !item.isOpenToTeam, access.teams.owner(of: item.target.module) != nil {
+      item.rule = .approvedJob
+    }
+    return item
   }
 
   /// The refusal must not name a job that the caller may not see.
@@ -373,6 +406,14 @@ extension StateMachine {
     CommandScope([item(module: text)] + movedJobs(of: text) + others, subject: text)
   }
 
+  func scope(deletingModule text: String) -> CommandScope {
+    var whole = scope(module: text)
+    let own =
+      hasTeams ? jobs.order.filter { module(ofJob: $0) == whole.items[0].target.module } : []
+    whole.items = whole.items.map { removing(own, $0) }
+    return whole
+  }
+
   /// Returns the jobs that a module registered and that an update has since moved to another
   /// module. They are still suspended and deleted with the original module.
   private func movedJobs(of text: String) -> [Item] {
@@ -394,34 +435,5 @@ extension StateMachine {
 
   private func workerName(_ session: RecordID) -> String? {
     sessions.index(of: session).map { sessions[$0].name }
-  }
-
-  private func subject(token text: String) -> String {
-    RecordID(text: text).flatMap { access.token($0) }.map { "\($0.principal) token=\($0.id)" }
-      ?? text
-  }
-
-  /// Returns an audit subject such as `scope=queues for=7200s`.
-  private func subject(_ request: FreezeRequest) -> String {
-    let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
-    let duration = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
-    let other =
-      request.scope == .modules && version.follows(.partialFreezes) ? "modules" : "everything"
-    let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
-    return "scope=\(scope.isEmpty ? other : scope)\(duration)\(filter)"
-  }
-
-  /// Returns an audit subject such as `night-shift role=operator modules=datacenter`.
-  private func subject(_ binding: Binding?, holder: String? = nil) -> String {
-    guard let binding else { return holder ?? "" }
-    var text = "\(binding.principal) role=\(binding.role.name)"
-    if binding.role == .syncer { text += " owner=\(binding.owner)" }
-    if let holder, holder != binding.principal { text = "\(holder), \(text)" }
-    for (key, list) in [
-      ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),
-    ] where !list.isEmpty {
-      text += " \(key)=\(list.joined(separator: ","))"
-    }
-    return text
   }
 }

@@ -13,6 +13,27 @@ extension StateMachine {
     return request.validateOnly && (request.compareOnly || !rights.mayApplyJobs)
   }
 
+  /// Makes the check of a pull request fail if none of the owner's syncers could apply it.
+  func checkAsSyncers(_ command: Invocation) throws(Refusal) {
+    let request: ApplyJobsRequest = try command.request()
+    guard version.follows(.teams), !request.compareOnly else { return }
+    var first: Refusal?
+    for binding in access.bindings
+    where binding.grant.role == .syncer && binding.grant.owner == request.owner {
+      var sync = command
+      sync.item = command.item.replacing(principal: binding.principal)
+      // A locked-out syncer has no rights, and so says nothing about the files.
+      guard access.rights(of: binding.principal).isSyncer else { continue }
+      do {
+        _ = try authorize(sync)
+        return
+      } catch {
+        first = first ?? error
+      }
+    }
+    if let first { throw first }
+  }
+
   /// Returns whether the syncer role permits an apply. If not, the principal's other roles decide, and
   /// `scope` becomes what they must cover.
   func permitsSyncer(_ command: Invocation, in scope: inout CommandScope) throws(Refusal) -> Bool {
@@ -44,7 +65,10 @@ extension StateMachine {
   func syncs(_ rights: AccessRights, job name: String) -> Bool {
     guard let job = jobs.slot(named: name).map({ jobs[job: $0] }), !job.isDeclared(by: job.module)
     else { return false }
-    return rights.grants.contains { $0.owner == job.owner && $0.syncs(target(ofJob: name)) }
+    // A team needs no admin to move one of its jobs into its directory.
+    return rights.grants.contains {
+      ($0.owner == job.owner || !$0.team.isEmpty) && $0.syncs(target(ofJob: name))
+    }
   }
 
   private func denial(
@@ -63,8 +87,10 @@ extension StateMachine {
     where jobs.slot(named: job.name) != nil && !syncs(own, job: job.name) {
       return deny(.jobOutsideSet, .job, job.name)
     }
-    guard prunedJobs(request).allSatisfy({ syncs(own, job: jobs[job: $0].name) }) else {
-      return deny(nil, .job, "")
+    if let job = prunedJobs(request).first(where: { !syncs(own, job: jobs[job: $0].name) }) {
+      let isShown =
+        version.follows(.teams) && rights.has(.viewer, over: target(ofJob: jobs[job: job].name))
+      return isShown ? deny(.moduleNotGranted, .job, jobs[job: job].name) : deny(nil, .job, "")
     }
     let confined =
       confinesRoles ? try confinement(of: command, within: scope, as: .syncer).items : []
@@ -73,8 +99,10 @@ extension StateMachine {
       let lacksModule = item.kind == .job && own.has(.syncer, over: item.target)
       return deny(lacksModule ? .moduleNotGranted : nil, item.kind, item.name)
     }
+    // One principal syncs the directories of many teams, which must not borrow each other's rights.
+    let usable = own.onlyTeams(as: [.syncer]) != nil ? own : rights
     let step = try flowScope(of: command, beside: scope).items.first {
-      !syncs(rights, job: $0.name) && !rights.has(.operator, over: $0.target)
+      !syncs(usable, job: $0.name) && !usable.has(.operator, over: $0.target)
     }
     return step.map { deny(.stepOutsideSet, .job, $0.name) }
   }
@@ -85,12 +113,15 @@ extension StateMachine {
     guard !request.owner.isEmpty else { return [] }
     let synced = Set(access.bindings.filter { $0.grant.role == .syncer }.map(\.grant.owner))
     return request.jobs.prefix(StateMachine.maxJobs).compactMap { job in
-      guard let owner = jobs.slot(named: job.name).map({ jobs[job: $0].owner }),
-        owner != request.owner, !synced.isDisjoint(with: [owner, request.owner])
+      let known = jobs.slot(named: job.name).map { jobs[job: $0].owner }
+      guard let owner = known ?? (version.follows(.teams) ? "" : nil), owner != request.owner,
+        case let sets = synced.intersection([owner, request.owner]), !sets.isEmpty
       else { return nil }
       return CommandScope.Item(
-        kind: .job, name: job.name, target: target(ofJob: job.name), role: .admin,
-        rule: .ownerChange)
+        kind: .job, name: job.name,
+        target: known == nil ? defining(job)[0].target : target(ofJob: job.name),
+        isLookedUp: known != nil, role: .admin, rule: .ownerChange,
+        isOpenToTeam: sets.allSatisfy { TeamName.team(ofOwner: $0) != nil })
     }
   }
 }
@@ -98,6 +129,7 @@ extension StateMachine {
 extension AccessGrant {
   /// A job in a module can read the module's secrets, so the grant has to name that module.
   fileprivate func syncs(_ target: AccessTarget) -> Bool {
-    role == .syncer && covers(target) && (target.module.isEmpty || !modules.isEmpty)
+    role == .syncer && covers(target)
+      && (target.module.isEmpty || !modules.isEmpty || !team.isEmpty)
   }
 }

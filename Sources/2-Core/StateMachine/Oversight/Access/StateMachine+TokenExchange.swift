@@ -19,9 +19,15 @@ extension StateMachine {
     else { throw .signIn(.issuerChanged) }
     let (user, groups) = (command.principal, access.bound(among: request.groups))
     try access.checkAdmission(of: user, issued: request.issued ?? .distantFuture)
+    if version.follows(.providerTimes),
+      access.isLocked(AccessTable.principal(ofAddress: request.displayName))
+    {
+      throw .signIn(.lockedOut)
+    }
     let earlier = access.tokens.filter { $0.principal == user && $0.signIn != nil }
     // After the loss of a group, an earlier ID token must not restore it. Its time is in whole seconds.
-    let cutoff = min(request.issued ?? time, time) - .seconds(1)
+    let tokenTime = min(request.issued ?? request.fetched ?? time, time)
+    let cutoff = tokenTime - .seconds(1)
     if request.secretHash.isEmpty, version.follows(.people) {
       try removeTokens(earlier, &output)
       if let index = access.identities.index(named: user) { forgetGroups(at: index, &output) }
@@ -60,10 +66,17 @@ extension StateMachine {
     if version.follows(.people), cutoff > .epoch, !before.allSatisfy(groups.contains) {
       setRevocation(of: user, .readmitted, cutoff, &output)
     }
+    var identity = IdentityRecord(
+      id: token.id, name: user, displayName: request.displayName, groups: groups, signInTime: time)
+    if version.follows(.providerTimes) {
+      let (old, age) = (access.identity(of: user), time - tokenTime)
+      identity.tokenTime = max(tokenTime, min(old?.tokenTime ?? .epoch, time))
+      // A user can present an old token at any time, so only a fetched one shows the provider's habit.
+      let measured = age < .minutes(1) ? .zero : min(age - .seconds(2), .minutes(10))
+      identity.backdating = request.fetched == nil ? old?.backdating ?? .zero : measured
+    }
     forgetIdentity(of: user, &output)
     removeUnusedIdentities(&output)
-    let identity = IdentityRecord(
-      id: token.id, name: user, displayName: request.displayName, groups: groups, signInTime: time)
     access.identities.insert(identity, &output)
     return answer(output) { token.message.encoded() }
   }

@@ -49,6 +49,10 @@ extension StateMachine {
   }
 
   func permitsStep(_ job: Int32, of flow: Int32) -> Bool {
+    if hasTeams, case let module = module(ofJob: flow), !isClustersOwn(module) {
+      guard permits(JobEffect(.job, jobs[job: job].name), in: module) else { return false }
+      if access.teams.owner(of: module) != nil { return true }
+    }
     guard access.isOn, let author = jobs[job: flow].stepAuthor?.value else { return true }
     let target = jobs.directory.target(of: jobs[job: job].id)
     return author.jobs.contains(jobs[job: job].id) || jobs[job: job].creator == author.principal

@@ -9,6 +9,7 @@ public struct Visibility: Sendable {
   private let rights: AccessRights
   private let jobs: JobDirectory
   private let role: Access.Role
+  fileprivate var teams = TeamTable()
   private var showsRunnableJobs = false
   let renamed: RenamedJobs
   /// Whether any records are hidden from the principal.
@@ -52,6 +53,14 @@ public struct Visibility: Sendable {
   public func shows(queue: String) -> Bool { shows(AccessTarget(queue: queue)) }
   /// The visibility of consumers and event types depends on their names.
   func shows(name: String) -> Bool { shows(AccessTarget(name: name)) }
+
+  func shows(team: String) -> Bool { shows(AccessTarget(team: team)) }
+
+  /// Whether a host, a worker or a pool of these teams is visible. Everybody sees those of no team.
+  func shows(ownedBy owners: [String]) -> Bool {
+    !isLimited || owners.isEmpty
+      || rights.grants.contains { $0.role.covers(role) && owners.contains(where: $0.names(team:)) }
+  }
 
   // MARK: Events
 
@@ -98,19 +107,15 @@ public struct Visibility: Sendable {
   private func shows(_ event: Event) -> Bool {
     let id = RecordID(text: event.id) ?? .none
     guard event.system else {
-      // The source defaults to the publisher's name, and a job may happen to have the same name.
-      return shows(AccessTarget(name: event.name))
-        || event.source != event.creator && shows(jobs.target(named: event.source, in: id))
+      // The source defaults to the publisher's name, and a job may happen to have the same name. A team
+      // could choose such a name on purpose.
+      guard !shows(AccessTarget(name: event.name)) else { return true }
+      let source = jobs.target(named: event.source, in: id)
+      return event.source != event.creator && teams.owner(of: event.name) == nil
+        && teams.owner(of: source.module) == nil && shows(source)
     }
-    switch event.name.prefix(while: { $0 != "." }) {
-    case "job", "execution", "schedule", "listener":
-      return shows(jobs.target(named: String(event.key.prefix { $0 != "/" }), in: id))
-    case "module": return shows(module: event.key)
-    case "queue": return shows(queue: event.key)
-    case "consumer": return shows(name: event.key)
-    case "freeze": return true
-    default: return false
-    }
+    return jobs.subject(ofSystemEvent: event.name, event.key, id).map { shows($0) }
+      ?? event.name.hasPrefix("freeze.")
   }
 
   /// Reduces each step that the principal may not see to its position in the tree.
@@ -167,6 +172,8 @@ extension StateMachine {
   /// - Parameter principal: Nil for the node itself, which sees everything.
   public func visibility(for principal: String?, as role: Access.Role = .viewer) -> Visibility {
     guard access.isOn, let principal else { return Visibility(.all, jobs.directory) }
-    return Visibility(access.grantedRights(of: principal), jobs.directory, role: role)
+    var visibility = Visibility(access.grantedRights(of: principal), jobs.directory, role: role)
+    if visibility.isLimited { visibility.teams = access.teams }
+    return visibility
   }
 }

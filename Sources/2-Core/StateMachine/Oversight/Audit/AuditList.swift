@@ -46,12 +46,46 @@ struct AuditList: Sendable {
           range, reversed: page.isDescending, limit: AuditList.batch, bytes: AuditList.batchBytes)
       ],
       QueryRun { found in
-        var list = self
-        return list.addMatches(found.first ?? [])
+        completing(found.first ?? [])
       })
   }
 
-  private mutating func addMatches(_ records: [StoreRecord]) -> QueryStep {
+  /// Adds the definitions that the leader has not masked yet, which are stored apart from their events.
+  /// Each such event is read again, because the leader may have masked it in the meantime.
+  private func completing(_ records: [StoreRecord]) -> QueryStep {
+    let open = records.indices.filter {
+      AuditRecord(records[$0].value)?.details.map {
+        $0.value.versions.count == 2 && $0.value.revision.isEmpty
+      }
+        == true
+    }
+    let size = records.reduce(0) { $0 + $1.value.count }
+    // A definition may be large, so only a few are read for each batch.
+    let (near, end) = (open.prefix(16), open.dropFirst(16).first ?? records.count)
+    let hasMore =
+      end < records.count || records.count == AuditList.batch || size > AuditList.batchBytes / 2
+    @Sendable func finish(_ found: [[StoreRecord]]) -> QueryStep {
+      var (list, records) = (self, records)
+      for (position, index) in near.enumerated() {
+        let newer = found[2 * position] + found[2 * position + 1]
+        records[index].value =
+          newer.first { $0.value != MaskAuditCommand.mark }?.value ?? records[index].value
+      }
+      list.work += size / 64
+      return list.addMatches(records[..<end], hasMore: hasMore)
+    }
+    let reads = near.flatMap { index -> [StoreRead] in
+      [
+        .get(Keys.key(.unmaskedAudit, Keys.id(records[index].key) ?? .none)),
+        .get(records[index].key),
+      ]
+    }
+    return reads.isEmpty ? finish([]) : .read(reads, QueryRun { finish($0) })
+  }
+
+  /// - Parameter hasMore: whether the batch may have been cut short. The byte limit of a scan is
+  ///   approximate, so that applies to any large batch.
+  private mutating func addMatches(_ records: ArraySlice<StoreRecord>, hasMore: Bool) -> QueryStep {
     var last: UInt64 = 0
     for stored in records {
       guard let id = Keys.id(stored.key), let record = AuditRecord(stored.value) else {
@@ -68,12 +102,7 @@ struct AuditList: Sendable {
       bytes += max(stored.value.count, event.encoded().count)
       if response.events.count == page.size || bytes > Page.maxBytes { return answer(next: last) }
     }
-    // The byte limit of a scan is approximate, so any large batch may have been cut short.
-    let size = records.reduce(0) { $0 + $1.value.count }
-    work += size / 64
-    guard records.count == AuditList.batch || size > AuditList.batchBytes / 2 else {
-      return answer(next: nil)
-    }
+    guard hasMore else { return answer(next: nil) }
     guard scanned >= Page.maxExamined || work >= Filter.maxWorkElsewhere else {
       return read(after: last)
     }

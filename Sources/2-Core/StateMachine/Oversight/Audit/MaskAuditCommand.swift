@@ -5,6 +5,8 @@ public import Units
 /// itself, because the replicated state must not depend on the patterns of a release.
 public struct MaskAuditCommand: Sendable {
   private static let maxRecords = 16
+  /// The value of `Keys.Kind.unmaskedAudit` for an event that holds the definitions itself.
+  static let mark: Bytes = [1]
 
   /// A record is nil if it has expired.
   private var items: [(id: RecordID, record: AuditRecord?)]
@@ -18,7 +20,11 @@ public struct MaskAuditCommand: Sendable {
         guard !ids.isEmpty else { return .answer([]) }
         return .read(ids.map { StoreRead.get(Keys.key(.audit, $0)) }[...], perRound: maxRecords) {
           found in
-          let items = zip(ids, found).map { ($0, AuditRecord($1.first?.value ?? [])) }
+          let items = zip(zip(ids, marks[0]), found).map {
+            pending, stored -> (RecordID, AuditRecord?) in
+            let whole = stored.first.map { pending.1.value == mark ? $0.value : pending.1.value }
+            return (pending.0, AuditRecord(whole ?? []))
+          }
           return .answer(MaskAuditCommand(items: items).encoded())
         }
       })

@@ -71,10 +71,14 @@ extension StateMachine {
       record.time = time
       record.count = count
       let id = RecordID(index: entry.index, position: UInt16(index))
-      output.insert(Keys.key(.audit, id), record.encoded())
-      if record.details?.value.revision.isEmpty == false {
-        output.insert(Keys.key(.unmaskedAudit, id), [1])
+      var pending: Bytes?
+      if var details = record.details?.value, !details.revision.isEmpty {
+        pending = version.follows(.maskedAuditRecords) ? record.encoded() : MaskAuditCommand.mark
+        (details.revision, details.schemas) = ([], [])
+        if version.follows(.maskedAuditRecords) { record.details = Boxed(details) }
       }
+      output.insert(Keys.key(.audit, id), record.encoded())
+      if let pending { output.insert(Keys.key(.unmaskedAudit, id), pending) }
     }
   }
 }

@@ -65,7 +65,8 @@ extension StateMachine {
     var report = AlertReport()
     report.now = max(now, time)
     if !omitJobs { report.jobs = wordedHealth(at: report.now, visibility) }
-    report.hosts = missedHosts(at: report.now).sorted { ($1.since, $0.name) < ($0.since, $1.name) }
+    report.hosts = missedHosts(at: report.now).filter { shows(host: $0.name, to: visibility) }
+      .sorted { ($1.since, $0.name) < ($0.since, $1.name) }
     report.recipients = unreachableRecipients(visibility)
     report.consumers = consumerStatistics()
       .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }

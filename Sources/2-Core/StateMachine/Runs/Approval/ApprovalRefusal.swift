@@ -15,6 +15,11 @@ public struct ApprovalRefusal: Hashable, Sendable {
     case planChanged = 46
     /// The execution does not wait for approval itself, but one of its parts does.
     case partWaits = 47
+    /// The rule names its approvers, and the principal is not among them.
+    case notListed = 48
+    /// The job's team has approvers, and the principal is only one of its operators.
+    case notTeamApprover = 49
+    case editor = 50
   }
 
   public let rule: Rule
@@ -39,7 +44,8 @@ public struct ApprovalRefusal: Hashable, Sendable {
 
   var status: (StatusCode, Reason) {
     switch rule {
-    case .own, .anonymous: (.failedPrecondition, .approvalRequired)
+    case .own, .anonymous, .editor, .notListed, .notTeamApprover:
+      (.failedPrecondition, .approvalRequired)
     case .replaced, .planChanged: (.failedPrecondition, .versionMismatch)
     case .notWanted, .approved, .expired, .partWaits: (.failedPrecondition, .fieldInvalid)
     }

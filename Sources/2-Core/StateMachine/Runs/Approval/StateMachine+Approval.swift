@@ -10,6 +10,8 @@ extension StateMachine {
   ) {
     var state = ApprovalState(decision: .waiting)
     (state.role, state.notSelf) = (rule.by == .admin ? .admin : .operator, rule.notSelf)
+    (state.approvers, state.notEditor) = (rule.approvers, rule.notEditor)
+    if rule.notEditor { state.editors = [jobs[job: live.job].codeAuthor].filter { !$0.isEmpty } }
     state.requesters = live.options.requesters
     for name in others + [requester] where !name.isEmpty && !state.requesters.contains(name) {
       state.requesters.append(name)
@@ -74,6 +76,7 @@ extension StateMachine {
       let isAnonymous = state.by == BuiltInPrincipal.anonymous
       throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
     }
+    if version.follows(.namedApprovers) { try checkApprover(state.by, of: slot) }
     guard request.revision == state.revision else {
       throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
     }
@@ -161,7 +164,9 @@ extension StateMachine {
   func approvalItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard let old, let before = RequestRules(old)?.approval else { return [] }
     if let after = RequestRules(new)?.approval, after.by == .admin || before.by != .admin,
-      after.notSelf || !before.notSelf
+      after.notSelf || !before.notSelf, after.notEditor || !before.notEditor,
+      before.approvers.isEmpty
+        || !after.approvers.isEmpty && after.approvers.allSatisfy(before.approvers.hasBytes(of:))
     {
       return []
     }
@@ -196,8 +201,14 @@ extension Rendering {
     let excluded = people.count == state.requesters.count ? "the requester" : names
     let others = state.notSelf && !names.isEmpty ? " other than \(excluded)" : ""
     let origin = people.isEmpty ? "" : " (requested by '\(people.joined(separator: "' and '"))')"
+    let isForApprovers = state.role != .admin && machine.teamWithApprovers(of: slot) != nil
+    let who =
+      state.approvers.isEmpty
+      ? isForApprovers ? "one of the team's approvers" : "an \(state.role.name)"
+      : state.approvers.joined(separator: " or ")
+    let lockOuts = machine.lockOutWarnings(of: slot).map { "; \($0)" }.joined()
     return Waiting(
       reason: .approval,
-      detail: "the execution needs approval from an \(state.role.name)\(others)\(origin)")
+      detail: "the execution needs approval from \(who)\(others)\(origin)\(lockOuts)")
   }
 }

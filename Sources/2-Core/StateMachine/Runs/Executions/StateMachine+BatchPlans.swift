@@ -27,6 +27,9 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     let items = try planItems(command, shapeJobs, invocation, &output)
     let created = items.filter(\.creates).map(\.new)
+    for new in created where access.isOn && !new.options.isEmpty {
+      try checkEffects(of: new, in: "", by: .principal(invocation.principal))
+    }
     try checkLimits(of: created)
     try checkFlows(of: created)
 

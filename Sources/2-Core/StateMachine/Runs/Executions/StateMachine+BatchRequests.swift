@@ -13,6 +13,11 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try executions.placements.checkRoom(for: command.shapes.compactMap(\.placement))
     let (jobs, tally) = try validate(command, &output)
+    for (shape, job) in zip(command.shapes, jobs) where access.isOn {
+      var new = NewExecution(job: job)
+      new.placement = shape.placement
+      try checkEffects(of: new, in: shape.queue, by: .principal(invocation.principal))
+    }
     if version.follows(.batchOptions), tally.needsPlan || jobs.contains(where: { needsPlan($0) }) {
       return try enqueuePlanned(command, shapeJobs: jobs, invocation, &output)
     }

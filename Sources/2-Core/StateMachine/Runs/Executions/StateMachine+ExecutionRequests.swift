@@ -108,6 +108,7 @@ extension StateMachine {
   }
 
   func checkCreation(of new: NewExecution, in queue: String) throws(Refusal) {
+    if access.isOn { try checkEffects(of: new, in: queue, by: .principal(new.principal)) }
     if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
     if !queue.isEmpty && new.queue == nil { try checkLimits(queues: [queue]) }
     guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version.follows(.flows) else {

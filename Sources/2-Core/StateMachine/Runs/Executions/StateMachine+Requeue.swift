@@ -49,6 +49,8 @@ extension StateMachine {
           command, by: principal)
       }
       if !source.onlyHosts.isEmpty { leaveOutOtherHosts(of: source, in: &new) }
+      // The hosts are those that the first run was allowed to select.
+      try checkEffects(of: new, in: source.queue, by: .principal(""))
       planned.append(new)
     }
     guard version.follows(.requeueKeepsKey) else {

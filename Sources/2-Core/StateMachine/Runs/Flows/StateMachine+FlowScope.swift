@@ -47,7 +47,15 @@ extension StateMachine {
       return CommandScope([])
     }
     let items = flowItems(of: scope.items.map(\.target.name), steps: steps, options)
-    return CommandScope(items.filter { !own.contains($0.name) })
+    // The team's boundary decides which jobs its flows may run, but a request cannot start them directly.
+    let teams = Set(scope.items.compactMap { access.teams.owner(of: $0.target.module) })
+    let rights = access.rights(of: command.principal)
+    return CommandScope(
+      items.filter {
+        !own.contains($0.name)
+          && !(teams.count == 1 && $0.kind == .job && !$0.isLookedUp
+            && mayUseThroughTeam(rights, job: $0.name, only: teams.first))
+      })
   }
 
   /// Returns the payload of a command that starts one job, or nil if it also chooses how the job runs.
@@ -109,7 +117,11 @@ extension StateMachine {
     let rights = access.rights(of: principal)
     var items = flowItems(of: [source.job.text], [archivedFlow(of: source)])
     items += running(source.job.text, in: source.queue).dropFirst()
-    return items.allSatisfy { rights.has(.operator, over: $0.target) }
+    let team = access.teams.owner(of: jobs.directory.target(of: source.job).module) ?? ""
+    return items.allSatisfy {
+      rights.has(.operator, over: $0.target)
+        || $0.kind == .job && mayUseThroughTeam(rights, job: $0.name, only: team)
+    }
   }
 
   func archivedFlow(of source: RequeueSource) -> FlowOptions {

@@ -106,6 +106,7 @@ extension StateMachine {
       !flow.hasCommands, self.version.follows(.stepsOnHosts)
     {
       return kind.requirements?.selectors.allSatisfy { $0.matches(session) } ?? true
+        && permits(hostOf: session, in: kind.module)
     }
     return mayRun(kind, on: session)
   }
@@ -157,6 +158,8 @@ extension StateMachine {
     return hosts.added.all.filter { host in
       ([host.identity] + workers(onHost: host.name).suffix(hasOwnWorker(host: host.name) ? 1 : 0))
         .allSatisfy { worker in requirements.selectors.allSatisfy { $0.matches(worker) } }
+        && (permits(JobEffect(.host, host.name), in: kind.module)
+          || requirements.selectors.contains { $0.namedHosts.contains(host.name) })
         && isUnsuitable(host.name, kind, version: search.version)
     }
   }

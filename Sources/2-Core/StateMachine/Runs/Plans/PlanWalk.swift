@@ -165,6 +165,10 @@ struct PlanWalk {
     plan.warnings += Rendering.unknownNames(in: kind, machine).filter {
       !plan.warnings.contains($0)
     }
+    if let slot = part.slot { plan.warnings += machine.lockOutWarnings(of: slot) }
+    if plan.parts.first?.needsApproval ?? row.needsApproval, !part.options.isOwnPart {
+      plan.warnings += machine.outputWarnings(ofVersion: live.version)
+    }
     if row.hostCount == 0 { warn(aboutHostsOf: part, row.path, kind, machine) }
     return row
   }

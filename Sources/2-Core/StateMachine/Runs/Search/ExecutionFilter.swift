@@ -4,7 +4,7 @@ import Units
 /// The fields that an execution filter may use.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
-    parent, approval, host, worker, backfill, label
+    parent, approval, host, worker, backfill, creator, label
 
   /// The fields in the order of the cases, so that a term's index in this list is the case's raw
   /// value.
@@ -13,14 +13,14 @@ enum ExecutionField: Int, CaseIterable {
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
     .init("end_time", .time), .init("error", .prose), "module", "parent",
     .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "host", "worker",
-    "backfill", "labels.",
+    "backfill", "creator", "labels.",
   ]
 
   /// The records that contain the field's value.
   fileprivate var parts: Candidate.Parts {
     switch self {
     case .state, .createTime, .endTime, .error, .approval, .host, .worker: .state
-    case .job, .queue, .schedule, .parent, .backfill, .label: .creation
+    case .job, .queue, .schedule, .parent, .backfill, .creator, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
     case .module: []
@@ -235,6 +235,7 @@ struct ExecutionFilter: Sendable {
       case .worker: execution.runner.map { .text($0.worker) }
       case .parent:
         execution.creation.map { .text(Rendering.text($0.options.flow?.parent ?? .none)) }
+      case .creator: execution.creation.map { .text($0.principal) }
       case .backfill: execution.creation.map { .text(Rendering.text($0.ownBackfill)) }
       case .label: execution.creation.map { label(term, in: $0.labels) }
       }

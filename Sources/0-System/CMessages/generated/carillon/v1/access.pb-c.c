@@ -307,6 +307,72 @@ void   carillon__v1__list_audit_events_response__init
   static const Carillon__V1__ListAuditEventsResponse init_value = CARILLON__V1__LIST_AUDIT_EVENTS_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__team__sync__init
+                     (Carillon__V1__Team__Sync         *message)
+{
+  static const Carillon__V1__Team__Sync init_value = CARILLON__V1__TEAM__SYNC__INIT;
+  *message = init_value;
+}
+void   carillon__v1__team__reach__init
+                     (Carillon__V1__Team__Reach         *message)
+{
+  static const Carillon__V1__Team__Reach init_value = CARILLON__V1__TEAM__REACH__INIT;
+  *message = init_value;
+}
+void   carillon__v1__team__labels_entry__init
+                     (Carillon__V1__Team__LabelsEntry         *message)
+{
+  static const Carillon__V1__Team__LabelsEntry init_value = CARILLON__V1__TEAM__LABELS_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__team__init
+                     (Carillon__V1__Team         *message)
+{
+  static const Carillon__V1__Team init_value = CARILLON__V1__TEAM__INIT;
+  *message = init_value;
+}
+void   carillon__v1__create_team_request__init
+                     (Carillon__V1__CreateTeamRequest         *message)
+{
+  static const Carillon__V1__CreateTeamRequest init_value = CARILLON__V1__CREATE_TEAM_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_team_request__init
+                     (Carillon__V1__GetTeamRequest         *message)
+{
+  static const Carillon__V1__GetTeamRequest init_value = CARILLON__V1__GET_TEAM_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_teams_request__init
+                     (Carillon__V1__ListTeamsRequest         *message)
+{
+  static const Carillon__V1__ListTeamsRequest init_value = CARILLON__V1__LIST_TEAMS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_teams_response__init
+                     (Carillon__V1__ListTeamsResponse         *message)
+{
+  static const Carillon__V1__ListTeamsResponse init_value = CARILLON__V1__LIST_TEAMS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__update_team_request__init
+                     (Carillon__V1__UpdateTeamRequest         *message)
+{
+  static const Carillon__V1__UpdateTeamRequest init_value = CARILLON__V1__UPDATE_TEAM_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__delete_team_request__init
+                     (Carillon__V1__DeleteTeamRequest         *message)
+{
+  static const Carillon__V1__DeleteTeamRequest init_value = CARILLON__V1__DELETE_TEAM_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__record_sync_request__init
+                     (Carillon__V1__RecordSyncRequest         *message)
+{
+  static const Carillon__V1__RecordSyncRequest init_value = CARILLON__V1__RECORD_SYNC_REQUEST__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__token__labels_entry__field_descriptors[2] =
 {
   {
@@ -1155,7 +1221,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor
   (ProtobufCMessageInit) carillon__v1__binding__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[14] =
+static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[15] =
 {
   {
     "name",
@@ -1278,6 +1344,18 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "team",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding, team),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -1327,10 +1405,10 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
   },
 };
 static const unsigned carillon__v1__binding__field_indices_by_name[] = {
-  10,   /* field[10] = create_time */
-  13,   /* field[13] = creator */
+  11,   /* field[11] = create_time */
+  14,   /* field[14] = creator */
   1,   /* field[1] = id */
-  12,   /* field[12] = labels */
+  13,   /* field[13] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
   6,   /* field[6] = names */
@@ -1339,14 +1417,15 @@ static const unsigned carillon__v1__binding__field_indices_by_name[] = {
   7,   /* field[7] = queues */
   8,   /* field[8] = quota */
   4,   /* field[4] = role */
-  11,   /* field[11] = update_time */
+  10,   /* field[10] = team */
+  12,   /* field[12] = update_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__binding__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 10 },
-  { 0, 14 }
+  { 16, 11 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
 {
@@ -1356,7 +1435,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
   "Carillon__V1__Binding",
   "carillon.v1",
   sizeof(Carillon__V1__Binding),
-  14,
+  15,
   carillon__v1__binding__field_descriptors,
   carillon__v1__binding__field_indices_by_name,
   2,  carillon__v1__binding__number_ranges,
@@ -2600,7 +2679,7 @@ const ProtobufCMessageDescriptor carillon__v1__browser_login__descriptor =
   (ProtobufCMessageInit) carillon__v1__browser_login__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__person__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__person__field_descriptors[7] =
 {
   {
     "principal",
@@ -2674,11 +2753,24 @@ static const ProtobufCFieldDescriptor carillon__v1__person__field_descriptors[6]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "left_behind",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Person, n_left_behind),
+    offsetof(Carillon__V1__Person, left_behind),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__person__field_indices_by_name[] = {
   3,   /* field[3] = bindings */
   1,   /* field[1] = display_name */
   2,   /* field[2] = groups */
+  6,   /* field[6] = left_behind */
   5,   /* field[5] = locked */
   0,   /* field[0] = principal */
   4,   /* field[4] = sign_in_time */
@@ -2686,7 +2778,7 @@ static const unsigned carillon__v1__person__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__person__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__person__descriptor =
 {
@@ -2696,7 +2788,7 @@ const ProtobufCMessageDescriptor carillon__v1__person__descriptor =
   "Carillon__V1__Person",
   "carillon.v1",
   sizeof(Carillon__V1__Person),
-  6,
+  7,
   carillon__v1__person__field_descriptors,
   carillon__v1__person__field_indices_by_name,
   1,  carillon__v1__person__number_ranges,
@@ -4090,5 +4182,956 @@ const ProtobufCMessageDescriptor carillon__v1__list_audit_events_response__descr
   carillon__v1__list_audit_events_response__field_indices_by_name,
   1,  carillon__v1__list_audit_events_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_audit_events_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__team__sync__field_descriptors[3] =
+{
+  {
+    "time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team__Sync, time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "commit",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team__Sync, commit),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "error",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team__Sync, error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__team__sync__field_indices_by_name[] = {
+  1,   /* field[1] = commit */
+  2,   /* field[2] = error */
+  0,   /* field[0] = time */
+};
+static const ProtobufCIntRange carillon__v1__team__sync__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__team__sync__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Team.Sync",
+  "Sync",
+  "Carillon__V1__Team__Sync",
+  "carillon.v1",
+  sizeof(Carillon__V1__Team__Sync),
+  3,
+  carillon__v1__team__sync__field_descriptors,
+  carillon__v1__team__sync__field_indices_by_name,
+  1,  carillon__v1__team__sync__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__team__sync__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__team__reach__field_descriptors[7] =
+{
+  {
+    "modules",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_modules),
+    offsetof(Carillon__V1__Team__Reach, modules),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queues",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_queues),
+    offsetof(Carillon__V1__Team__Reach, queues),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pools",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_pools),
+    offsetof(Carillon__V1__Team__Reach, pools),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secrets",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_secrets),
+    offsetof(Carillon__V1__Team__Reach, secrets),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shared_hosts",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_shared_hosts),
+    offsetof(Carillon__V1__Team__Reach, shared_hosts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "workers",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_workers),
+    offsetof(Carillon__V1__Team__Reach, workers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "jobs",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team__Reach, n_jobs),
+    offsetof(Carillon__V1__Team__Reach, jobs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__team__reach__field_indices_by_name[] = {
+  6,   /* field[6] = jobs */
+  0,   /* field[0] = modules */
+  2,   /* field[2] = pools */
+  1,   /* field[1] = queues */
+  3,   /* field[3] = secrets */
+  4,   /* field[4] = shared_hosts */
+  5,   /* field[5] = workers */
+};
+static const ProtobufCIntRange carillon__v1__team__reach__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__team__reach__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Team.Reach",
+  "Reach",
+  "Carillon__V1__Team__Reach",
+  "carillon.v1",
+  sizeof(Carillon__V1__Team__Reach),
+  7,
+  carillon__v1__team__reach__field_descriptors,
+  carillon__v1__team__reach__field_indices_by_name,
+  1,  carillon__v1__team__reach__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__team__reach__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__team__labels_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team__LabelsEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team__LabelsEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__team__labels_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__team__labels_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__team__labels_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Team.LabelsEntry",
+  "LabelsEntry",
+  "Carillon__V1__Team__LabelsEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Team__LabelsEntry),
+  2,
+  carillon__v1__team__labels_entry__field_descriptors,
+  carillon__v1__team__labels_entry__field_indices_by_name,
+  1,  carillon__v1__team__labels_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__team__labels_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__team__field_descriptors[22] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "description",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, description),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "operators",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_operators),
+    offsetof(Carillon__V1__Team, operators),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "approvers",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_approvers),
+    offsetof(Carillon__V1__Team, approvers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "viewers",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_viewers),
+    offsetof(Carillon__V1__Team, viewers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "syncers",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_syncers),
+    offsetof(Carillon__V1__Team, syncers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "hosts",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_hosts),
+    offsetof(Carillon__V1__Team, hosts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queues",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_queues),
+    offsetof(Carillon__V1__Team, queues),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pools",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_pools),
+    offsetof(Carillon__V1__Team, pools),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "listens",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_listens),
+    offsetof(Carillon__V1__Team, listens),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "emits",
+    13,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_emits),
+    offsetof(Carillon__V1__Team, emits),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secrets",
+    14,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_secrets),
+    offsetof(Carillon__V1__Team, secrets),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "jobs",
+    15,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_jobs),
+    offsetof(Carillon__V1__Team, jobs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "create_time",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, create_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "update_time",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, update_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "labels",
+    18,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Team, n_labels),
+    offsetof(Carillon__V1__Team, labels),
+    &carillon__v1__team__labels_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "creator",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, creator),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_sync",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, last_sync),
+    &carillon__v1__team__sync__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reach",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, reach),
+    &carillon__v1__team__reach__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    22,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Team, n_warnings),
+    offsetof(Carillon__V1__Team, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__team__field_indices_by_name[] = {
+  5,   /* field[5] = approvers */
+  15,   /* field[15] = create_time */
+  18,   /* field[18] = creator */
+  3,   /* field[3] = description */
+  12,   /* field[12] = emits */
+  8,   /* field[8] = hosts */
+  1,   /* field[1] = id */
+  14,   /* field[14] = jobs */
+  17,   /* field[17] = labels */
+  19,   /* field[19] = last_sync */
+  11,   /* field[11] = listens */
+  0,   /* field[0] = name */
+  4,   /* field[4] = operators */
+  10,   /* field[10] = pools */
+  9,   /* field[9] = queues */
+  20,   /* field[20] = reach */
+  13,   /* field[13] = secrets */
+  7,   /* field[7] = syncers */
+  16,   /* field[16] = update_time */
+  2,   /* field[2] = version */
+  6,   /* field[6] = viewers */
+  21,   /* field[21] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__team__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 22 }
+};
+const ProtobufCMessageDescriptor carillon__v1__team__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Team",
+  "Team",
+  "Carillon__V1__Team",
+  "carillon.v1",
+  sizeof(Carillon__V1__Team),
+  22,
+  carillon__v1__team__field_descriptors,
+  carillon__v1__team__field_indices_by_name,
+  1,  carillon__v1__team__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__team__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__create_team_request__field_descriptors[2] =
+{
+  {
+    "team",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateTeamRequest, team),
+    &carillon__v1__team__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateTeamRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__create_team_request__field_indices_by_name[] = {
+  0,   /* field[0] = team */
+  1,   /* field[1] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__create_team_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__create_team_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CreateTeamRequest",
+  "CreateTeamRequest",
+  "Carillon__V1__CreateTeamRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CreateTeamRequest),
+  2,
+  carillon__v1__create_team_request__field_descriptors,
+  carillon__v1__create_team_request__field_indices_by_name,
+  1,  carillon__v1__create_team_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__create_team_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_team_request__field_descriptors[1] =
+{
+  {
+    "team",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetTeamRequest, team),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_team_request__field_indices_by_name[] = {
+  0,   /* field[0] = team */
+};
+static const ProtobufCIntRange carillon__v1__get_team_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_team_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetTeamRequest",
+  "GetTeamRequest",
+  "Carillon__V1__GetTeamRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetTeamRequest),
+  1,
+  carillon__v1__get_team_request__field_descriptors,
+  carillon__v1__get_team_request__field_indices_by_name,
+  1,  carillon__v1__get_team_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_team_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_teams_request__field_descriptors[4] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListTeamsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListTeamsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListTeamsRequest, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "order_by",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListTeamsRequest, order_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_teams_request__field_indices_by_name[] = {
+  2,   /* field[2] = filter */
+  3,   /* field[3] = order_by */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_teams_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_teams_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListTeamsRequest",
+  "ListTeamsRequest",
+  "Carillon__V1__ListTeamsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListTeamsRequest),
+  4,
+  carillon__v1__list_teams_request__field_descriptors,
+  carillon__v1__list_teams_request__field_indices_by_name,
+  1,  carillon__v1__list_teams_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_teams_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_teams_response__field_descriptors[2] =
+{
+  {
+    "teams",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListTeamsResponse, n_teams),
+    offsetof(Carillon__V1__ListTeamsResponse, teams),
+    &carillon__v1__team__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListTeamsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_teams_response__field_indices_by_name[] = {
+  1,   /* field[1] = next_page_token */
+  0,   /* field[0] = teams */
+};
+static const ProtobufCIntRange carillon__v1__list_teams_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_teams_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListTeamsResponse",
+  "ListTeamsResponse",
+  "Carillon__V1__ListTeamsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListTeamsResponse),
+  2,
+  carillon__v1__list_teams_response__field_descriptors,
+  carillon__v1__list_teams_response__field_indices_by_name,
+  1,  carillon__v1__list_teams_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_teams_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__update_team_request__field_descriptors[4] =
+{
+  {
+    "team",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateTeamRequest, team),
+    &carillon__v1__team__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "update_mask",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateTeamRequest, update_mask),
+    &google__protobuf__field_mask__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateTeamRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__UpdateTeamRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__update_team_request__field_indices_by_name[] = {
+  2,   /* field[2] = expected_version */
+  0,   /* field[0] = team */
+  1,   /* field[1] = update_mask */
+  3,   /* field[3] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__update_team_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__update_team_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.UpdateTeamRequest",
+  "UpdateTeamRequest",
+  "Carillon__V1__UpdateTeamRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__UpdateTeamRequest),
+  4,
+  carillon__v1__update_team_request__field_descriptors,
+  carillon__v1__update_team_request__field_indices_by_name,
+  1,  carillon__v1__update_team_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__update_team_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__delete_team_request__field_descriptors[3] =
+{
+  {
+    "team",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteTeamRequest, team),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expected_version",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteTeamRequest, expected_version),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DeleteTeamRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__delete_team_request__field_indices_by_name[] = {
+  1,   /* field[1] = expected_version */
+  0,   /* field[0] = team */
+  2,   /* field[2] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__delete_team_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__delete_team_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DeleteTeamRequest",
+  "DeleteTeamRequest",
+  "Carillon__V1__DeleteTeamRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DeleteTeamRequest),
+  3,
+  carillon__v1__delete_team_request__field_descriptors,
+  carillon__v1__delete_team_request__field_indices_by_name,
+  1,  carillon__v1__delete_team_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__delete_team_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__record_sync_request__field_descriptors[2] =
+{
+  {
+    "team",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RecordSyncRequest, team),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "sync",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RecordSyncRequest, sync),
+    &carillon__v1__team__sync__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__record_sync_request__field_indices_by_name[] = {
+  1,   /* field[1] = sync */
+  0,   /* field[0] = team */
+};
+static const ProtobufCIntRange carillon__v1__record_sync_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__record_sync_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RecordSyncRequest",
+  "RecordSyncRequest",
+  "Carillon__V1__RecordSyncRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__RecordSyncRequest),
+  2,
+  carillon__v1__record_sync_request__field_descriptors,
+  carillon__v1__record_sync_request__field_indices_by_name,
+  1,  carillon__v1__record_sync_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__record_sync_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

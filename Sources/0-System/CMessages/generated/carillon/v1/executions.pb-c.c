@@ -2669,7 +2669,7 @@ const ProtobufCEnumDescriptor carillon__v1__approval_state__decision__descriptor
   carillon__v1__approval_state__decision__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descriptors[12] =
 {
   {
     "decision",
@@ -2779,11 +2779,50 @@ static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "approvers",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ApprovalState, n_approvers),
+    offsetof(Carillon__V1__ApprovalState, approvers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "not_editor",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApprovalState, not_editor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "editors",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ApprovalState, n_editors),
+    offsetof(Carillon__V1__ApprovalState, editors),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__approval_state__field_indices_by_name[] = {
+  9,   /* field[9] = approvers */
   1,   /* field[1] = by */
   0,   /* field[0] = decision */
+  11,   /* field[11] = editors */
   4,   /* field[4] = expire_time */
+  10,   /* field[10] = not_editor */
   6,   /* field[6] = not_self */
   2,   /* field[2] = note */
   7,   /* field[7] = requesters */
@@ -2794,7 +2833,7 @@ static const unsigned carillon__v1__approval_state__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__approval_state__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__approval_state__descriptor =
 {
@@ -2804,7 +2843,7 @@ const ProtobufCMessageDescriptor carillon__v1__approval_state__descriptor =
   "Carillon__V1__ApprovalState",
   "carillon.v1",
   sizeof(Carillon__V1__ApprovalState),
-  9,
+  12,
   carillon__v1__approval_state__field_descriptors,
   carillon__v1__approval_state__field_indices_by_name,
   1,  carillon__v1__approval_state__number_ranges,

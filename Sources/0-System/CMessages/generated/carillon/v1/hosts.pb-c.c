@@ -25,6 +25,24 @@ void   carillon__v1__host__init
   static const Carillon__V1__Host init_value = CARILLON__V1__HOST__INIT;
   *message = init_value;
 }
+void   carillon__v1__host_owners__init
+                     (Carillon__V1__HostOwners         *message)
+{
+  static const Carillon__V1__HostOwners init_value = CARILLON__V1__HOST_OWNERS__INIT;
+  *message = init_value;
+}
+void   carillon__v1__assign_host_request__init
+                     (Carillon__V1__AssignHostRequest         *message)
+{
+  static const Carillon__V1__AssignHostRequest init_value = CARILLON__V1__ASSIGN_HOST_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__assign_host_response__init
+                     (Carillon__V1__AssignHostResponse         *message)
+{
+  static const Carillon__V1__AssignHostResponse init_value = CARILLON__V1__ASSIGN_HOST_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__host_connection__options_entry__init
                      (Carillon__V1__HostConnection__OptionsEntry         *message)
 {
@@ -322,7 +340,7 @@ const ProtobufCEnumDescriptor carillon__v1__host__away_reason__descriptor =
   carillon__v1__host__away_reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[20] =
+static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[21] =
 {
   {
     "name",
@@ -564,6 +582,18 @@ static const ProtobufCFieldDescriptor carillon__v1__host__field_descriptors[20] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "owners",
+    34,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Host, owners),
+    &carillon__v1__host_owners__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__host__field_indices_by_name[] = {
   19,   /* field[19] = aliases */
@@ -581,6 +611,7 @@ static const unsigned carillon__v1__host__field_indices_by_name[] = {
   12,   /* field[12] = labels */
   13,   /* field[13] = maintenance */
   0,   /* field[0] = name */
+  20,   /* field[20] = owners */
   6,   /* field[6] = running */
   7,   /* field[7] = software_version */
   1,   /* field[1] = state */
@@ -595,7 +626,7 @@ static const ProtobufCIntRange carillon__v1__host__number_ranges[6 + 1] =
   { 18, 12 },
   { 20, 13 },
   { 30, 16 },
-  { 0, 20 }
+  { 0, 21 }
 };
 const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
 {
@@ -605,11 +636,164 @@ const ProtobufCMessageDescriptor carillon__v1__host__descriptor =
   "Carillon__V1__Host",
   "carillon.v1",
   sizeof(Carillon__V1__Host),
-  20,
+  21,
   carillon__v1__host__field_descriptors,
   carillon__v1__host__field_indices_by_name,
   6,  carillon__v1__host__number_ranges,
   (ProtobufCMessageInit) carillon__v1__host__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__host_owners__field_descriptors[2] =
+{
+  {
+    "teams",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__HostOwners, n_teams),
+    offsetof(Carillon__V1__HostOwners, teams),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shared",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HostOwners, shared),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__host_owners__field_indices_by_name[] = {
+  1,   /* field[1] = shared */
+  0,   /* field[0] = teams */
+};
+static const ProtobufCIntRange carillon__v1__host_owners__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__host_owners__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.HostOwners",
+  "HostOwners",
+  "Carillon__V1__HostOwners",
+  "carillon.v1",
+  sizeof(Carillon__V1__HostOwners),
+  2,
+  carillon__v1__host_owners__field_descriptors,
+  carillon__v1__host_owners__field_indices_by_name,
+  1,  carillon__v1__host_owners__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__host_owners__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__assign_host_request__field_descriptors[3] =
+{
+  {
+    "host",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AssignHostRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "owners",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AssignHostRequest, owners),
+    &carillon__v1__host_owners__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AssignHostRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__assign_host_request__field_indices_by_name[] = {
+  0,   /* field[0] = host */
+  1,   /* field[1] = owners */
+  2,   /* field[2] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__assign_host_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__assign_host_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AssignHostRequest",
+  "AssignHostRequest",
+  "Carillon__V1__AssignHostRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__AssignHostRequest),
+  3,
+  carillon__v1__assign_host_request__field_descriptors,
+  carillon__v1__assign_host_request__field_indices_by_name,
+  1,  carillon__v1__assign_host_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__assign_host_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__assign_host_response__field_descriptors[1] =
+{
+  {
+    "warnings",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__AssignHostResponse, n_warnings),
+    offsetof(Carillon__V1__AssignHostResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__assign_host_response__field_indices_by_name[] = {
+  0,   /* field[0] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__assign_host_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__assign_host_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AssignHostResponse",
+  "AssignHostResponse",
+  "Carillon__V1__AssignHostResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__AssignHostResponse),
+  1,
+  carillon__v1__assign_host_response__field_descriptors,
+  carillon__v1__assign_host_response__field_indices_by_name,
+  1,  carillon__v1__assign_host_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__assign_host_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__host_connection__options_entry__field_descriptors[2] =
@@ -881,7 +1065,7 @@ const ProtobufCMessageDescriptor carillon__v1__add_host_request__labels_entry__d
   (ProtobufCMessageInit) carillon__v1__add_host_request__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__add_host_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__add_host_request__field_descriptors[6] =
 {
   {
     "host",
@@ -943,18 +1127,31 @@ static const ProtobufCFieldDescriptor carillon__v1__add_host_request__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "owners",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AddHostRequest, owners),
+    &carillon__v1__host_owners__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__add_host_request__field_indices_by_name[] = {
   2,   /* field[2] = connection */
   0,   /* field[0] = host */
   1,   /* field[1] = labels */
+  5,   /* field[5] = owners */
   3,   /* field[3] = replace */
   4,   /* field[4] = validate_only */
 };
 static const ProtobufCIntRange carillon__v1__add_host_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__add_host_request__descriptor =
 {
@@ -964,7 +1161,7 @@ const ProtobufCMessageDescriptor carillon__v1__add_host_request__descriptor =
   "Carillon__V1__AddHostRequest",
   "carillon.v1",
   sizeof(Carillon__V1__AddHostRequest),
-  5,
+  6,
   carillon__v1__add_host_request__field_descriptors,
   carillon__v1__add_host_request__field_indices_by_name,
   1,  carillon__v1__add_host_request__number_ranges,

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[53] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[55] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -338,11 +338,13 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "HOSTS_OMITTED", "CARILLON__V1__WARNING__CODE__HOSTS_OMITTED", 102 },
   { "HOSTS_DIFFER", "CARILLON__V1__WARNING__CODE__HOSTS_DIFFER", 103 },
   { "REBOOT_NOT_EXPECTED", "CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED", 104 },
+  { "TEAM_SYNC_FAILED", "CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED", 105 },
+  { "STOP_UNDONE", "CARILLON__V1__WARNING__CODE__STOP_UNDONE", 106 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{0, 53}
+{0, 0},{37, 20},{90, 46},{100, 48},{0, 55}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[53] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[55] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -388,6 +390,8 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "SLOW_SYNCS", 45 },
   { "STATE_DISPUTED", 28 },
   { "STEP_JOB_MISSING", 41 },
+  { "STOP_UNDONE", 54 },
+  { "TEAM_SYNC_FAILED", 53 },
   { "UNDONE_BY_SYNC", 47 },
   { "UNKNOWN_ZONE", 3 },
   { "UPGRADE_INCOMPLETE", 27 },
@@ -405,9 +409,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  53,
+  55,
   carillon__v1__warning__code__enum_values_by_number,
-  53,
+  55,
   carillon__v1__warning__code__enum_values_by_name,
   4,
   carillon__v1__warning__code__value_ranges,
@@ -1558,7 +1562,7 @@ const ProtobufCMessageDescriptor carillon__v1__resource_limits__descriptor =
   (ProtobufCMessageInit) carillon__v1__resource_limits__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__approval__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__approval__field_descriptors[5] =
 {
   {
     "by",
@@ -1596,16 +1600,42 @@ static const ProtobufCFieldDescriptor carillon__v1__approval__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "approvers",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Approval, n_approvers),
+    offsetof(Carillon__V1__Approval, approvers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "not_editor",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Approval, not_editor),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__approval__field_indices_by_name[] = {
+  3,   /* field[3] = approvers */
   0,   /* field[0] = by */
   2,   /* field[2] = expires_after */
+  4,   /* field[4] = not_editor */
   1,   /* field[1] = not_self */
 };
 static const ProtobufCIntRange carillon__v1__approval__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__approval__descriptor =
 {
@@ -1615,7 +1645,7 @@ const ProtobufCMessageDescriptor carillon__v1__approval__descriptor =
   "Carillon__V1__Approval",
   "carillon.v1",
   sizeof(Carillon__V1__Approval),
-  3,
+  5,
   carillon__v1__approval__field_descriptors,
   carillon__v1__approval__field_indices_by_name,
   1,  carillon__v1__approval__number_ranges,

@@ -1890,7 +1890,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[46] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[48] =
 {
   {
     "execution",
@@ -2444,6 +2444,30 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[46]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "started_by",
+    92,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, started_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "started_by_name",
+    93,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, started_by_name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -2486,6 +2510,8 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   43,   /* field[43] = run_outcome */
   33,   /* field[33] = schedule */
   16,   /* field[16] = secrets */
+  46,   /* field[46] = started_by */
+  47,   /* field[47] = started_by_name */
   39,   /* field[39] = step */
   9,   /* field[9] = timeout */
   1,   /* field[1] = token */
@@ -2500,7 +2526,7 @@ static const ProtobufCIntRange carillon__v1__lease__number_ranges[5 + 1] =
   { 60, 42 },
   { 70, 43 },
   { 90, 44 },
-  { 0, 46 }
+  { 0, 48 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2510,7 +2536,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  46,
+  48,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   5,  carillon__v1__lease__number_ranges,

@@ -71,6 +71,17 @@ typedef struct Carillon__V1__AccessReport__Session Carillon__V1__AccessReport__S
 typedef struct Carillon__V1__AuditEvent Carillon__V1__AuditEvent;
 typedef struct Carillon__V1__ListAuditEventsRequest Carillon__V1__ListAuditEventsRequest;
 typedef struct Carillon__V1__ListAuditEventsResponse Carillon__V1__ListAuditEventsResponse;
+typedef struct Carillon__V1__Team Carillon__V1__Team;
+typedef struct Carillon__V1__Team__Sync Carillon__V1__Team__Sync;
+typedef struct Carillon__V1__Team__Reach Carillon__V1__Team__Reach;
+typedef struct Carillon__V1__Team__LabelsEntry Carillon__V1__Team__LabelsEntry;
+typedef struct Carillon__V1__CreateTeamRequest Carillon__V1__CreateTeamRequest;
+typedef struct Carillon__V1__GetTeamRequest Carillon__V1__GetTeamRequest;
+typedef struct Carillon__V1__ListTeamsRequest Carillon__V1__ListTeamsRequest;
+typedef struct Carillon__V1__ListTeamsResponse Carillon__V1__ListTeamsResponse;
+typedef struct Carillon__V1__UpdateTeamRequest Carillon__V1__UpdateTeamRequest;
+typedef struct Carillon__V1__DeleteTeamRequest Carillon__V1__DeleteTeamRequest;
+typedef struct Carillon__V1__RecordSyncRequest Carillon__V1__RecordSyncRequest;
 
 
 /* --- enums --- */
@@ -232,6 +243,7 @@ struct  Carillon__V1__Binding
   ProtobufCBinaryData *queues;
   Carillon__V1__Binding__Quota *quota;
   ProtobufCBinaryData owner;
+  ProtobufCBinaryData team;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -240,7 +252,7 @@ struct  Carillon__V1__Binding
 };
 #define CARILLON__V1__BINDING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateBindingRequest
@@ -483,10 +495,12 @@ struct  Carillon__V1__Person
   Carillon__V1__Binding **bindings;
   Google__Protobuf__Timestamp *sign_in_time;
   protobuf_c_boolean locked;
+  size_t n_left_behind;
+  ProtobufCBinaryData *left_behind;
 };
 #define CARILLON__V1__PERSON__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__person__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0 }
+    , {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, 0, 0,NULL }
 
 
 struct  Carillon__V1__SetLockOutRequest
@@ -750,6 +764,178 @@ struct  Carillon__V1__ListAuditEventsResponse
     , 0,NULL, {0,NULL}, NULL }
 
 
+struct  Carillon__V1__Team__Sync
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *time;
+  ProtobufCBinaryData commit;
+  ProtobufCBinaryData error;
+};
+#define CARILLON__V1__TEAM__SYNC__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__team__sync__descriptor) \
+    , NULL, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Team__Reach
+{
+  ProtobufCMessage base;
+  size_t n_modules;
+  ProtobufCBinaryData *modules;
+  size_t n_queues;
+  ProtobufCBinaryData *queues;
+  size_t n_pools;
+  ProtobufCBinaryData *pools;
+  size_t n_secrets;
+  ProtobufCBinaryData *secrets;
+  size_t n_shared_hosts;
+  ProtobufCBinaryData *shared_hosts;
+  size_t n_workers;
+  ProtobufCBinaryData *workers;
+  size_t n_jobs;
+  ProtobufCBinaryData *jobs;
+};
+#define CARILLON__V1__TEAM__REACH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__team__reach__descriptor) \
+    , 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
+
+
+struct  Carillon__V1__Team__LabelsEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__TEAM__LABELS_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__team__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Team
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData id;
+  uint64_t version;
+  ProtobufCBinaryData description;
+  size_t n_operators;
+  ProtobufCBinaryData *operators;
+  size_t n_approvers;
+  ProtobufCBinaryData *approvers;
+  size_t n_viewers;
+  ProtobufCBinaryData *viewers;
+  size_t n_syncers;
+  ProtobufCBinaryData *syncers;
+  size_t n_hosts;
+  ProtobufCBinaryData *hosts;
+  size_t n_queues;
+  ProtobufCBinaryData *queues;
+  size_t n_pools;
+  ProtobufCBinaryData *pools;
+  size_t n_listens;
+  ProtobufCBinaryData *listens;
+  size_t n_emits;
+  ProtobufCBinaryData *emits;
+  size_t n_secrets;
+  ProtobufCBinaryData *secrets;
+  size_t n_jobs;
+  ProtobufCBinaryData *jobs;
+  Google__Protobuf__Timestamp *create_time;
+  Google__Protobuf__Timestamp *update_time;
+  size_t n_labels;
+  Carillon__V1__Team__LabelsEntry **labels;
+  ProtobufCBinaryData creator;
+  Carillon__V1__Team__Sync *last_sync;
+  Carillon__V1__Team__Reach *reach;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__TEAM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__team__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0,NULL }
+
+
+struct  Carillon__V1__CreateTeamRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__Team *team;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__CREATE_TEAM_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_team_request__descriptor) \
+    , NULL, 0 }
+
+
+struct  Carillon__V1__GetTeamRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData team;
+};
+#define CARILLON__V1__GET_TEAM_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_team_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__ListTeamsRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData filter;
+  ProtobufCBinaryData order_by;
+};
+#define CARILLON__V1__LIST_TEAMS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_teams_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListTeamsResponse
+{
+  ProtobufCMessage base;
+  size_t n_teams;
+  Carillon__V1__Team **teams;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_TEAMS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_teams_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__UpdateTeamRequest
+{
+  ProtobufCMessage base;
+  Carillon__V1__Team *team;
+  Google__Protobuf__FieldMask *update_mask;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__UPDATE_TEAM_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__update_team_request__descriptor) \
+    , NULL, NULL, 0, 0 }
+
+
+struct  Carillon__V1__DeleteTeamRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData team;
+  uint64_t expected_version;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__DELETE_TEAM_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_team_request__descriptor) \
+    , {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__RecordSyncRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData team;
+  Carillon__V1__Team__Sync *sync;
+};
+#define CARILLON__V1__RECORD_SYNC_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__record_sync_request__descriptor) \
+    , {0,NULL}, NULL }
+
+
 /* Carillon__V1__Token__LabelsEntry methods */
 void   carillon__v1__token__labels_entry__init
                      (Carillon__V1__Token__LabelsEntry         *message);
@@ -900,6 +1086,39 @@ void   carillon__v1__list_audit_events_request__init
 /* Carillon__V1__ListAuditEventsResponse methods */
 void   carillon__v1__list_audit_events_response__init
                      (Carillon__V1__ListAuditEventsResponse         *message);
+/* Carillon__V1__Team__Sync methods */
+void   carillon__v1__team__sync__init
+                     (Carillon__V1__Team__Sync         *message);
+/* Carillon__V1__Team__Reach methods */
+void   carillon__v1__team__reach__init
+                     (Carillon__V1__Team__Reach         *message);
+/* Carillon__V1__Team__LabelsEntry methods */
+void   carillon__v1__team__labels_entry__init
+                     (Carillon__V1__Team__LabelsEntry         *message);
+/* Carillon__V1__Team methods */
+void   carillon__v1__team__init
+                     (Carillon__V1__Team         *message);
+/* Carillon__V1__CreateTeamRequest methods */
+void   carillon__v1__create_team_request__init
+                     (Carillon__V1__CreateTeamRequest         *message);
+/* Carillon__V1__GetTeamRequest methods */
+void   carillon__v1__get_team_request__init
+                     (Carillon__V1__GetTeamRequest         *message);
+/* Carillon__V1__ListTeamsRequest methods */
+void   carillon__v1__list_teams_request__init
+                     (Carillon__V1__ListTeamsRequest         *message);
+/* Carillon__V1__ListTeamsResponse methods */
+void   carillon__v1__list_teams_response__init
+                     (Carillon__V1__ListTeamsResponse         *message);
+/* Carillon__V1__UpdateTeamRequest methods */
+void   carillon__v1__update_team_request__init
+                     (Carillon__V1__UpdateTeamRequest         *message);
+/* Carillon__V1__DeleteTeamRequest methods */
+void   carillon__v1__delete_team_request__init
+                     (Carillon__V1__DeleteTeamRequest         *message);
+/* Carillon__V1__RecordSyncRequest methods */
+void   carillon__v1__record_sync_request__init
+                     (Carillon__V1__RecordSyncRequest         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__Token__LabelsEntry_Closure)
@@ -1052,6 +1271,39 @@ typedef void (*Carillon__V1__ListAuditEventsRequest_Closure)
 typedef void (*Carillon__V1__ListAuditEventsResponse_Closure)
                  (const Carillon__V1__ListAuditEventsResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Team__Sync_Closure)
+                 (const Carillon__V1__Team__Sync *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Team__Reach_Closure)
+                 (const Carillon__V1__Team__Reach *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Team__LabelsEntry_Closure)
+                 (const Carillon__V1__Team__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Team_Closure)
+                 (const Carillon__V1__Team *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CreateTeamRequest_Closure)
+                 (const Carillon__V1__CreateTeamRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetTeamRequest_Closure)
+                 (const Carillon__V1__GetTeamRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListTeamsRequest_Closure)
+                 (const Carillon__V1__ListTeamsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListTeamsResponse_Closure)
+                 (const Carillon__V1__ListTeamsResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__UpdateTeamRequest_Closure)
+                 (const Carillon__V1__UpdateTeamRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DeleteTeamRequest_Closure)
+                 (const Carillon__V1__DeleteTeamRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RecordSyncRequest_Closure)
+                 (const Carillon__V1__RecordSyncRequest *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1108,6 +1360,17 @@ extern const ProtobufCMessageDescriptor carillon__v1__access_report__session__de
 extern const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_audit_events_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_audit_events_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__team__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__team__sync__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__team__reach__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__team__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__create_team_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_team_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_teams_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_teams_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__update_team_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__delete_team_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__record_sync_request__descriptor;
 
 PROTOBUF_C__END_DECLS
 

@@ -473,10 +473,15 @@ struct  Carillon__V1__ApprovalState
   size_t n_requesters;
   ProtobufCBinaryData *requesters;
   uint64_t revision;
+  size_t n_approvers;
+  ProtobufCBinaryData *approvers;
+  protobuf_c_boolean not_editor;
+  size_t n_editors;
+  ProtobufCBinaryData *editors;
 };
 #define CARILLON__V1__APPROVAL_STATE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__approval_state__descriptor) \
-    , CARILLON__V1__APPROVAL_STATE__DECISION__DECISION_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, NULL, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0, 0,NULL, 0 }
+    , CARILLON__V1__APPROVAL_STATE__DECISION__DECISION_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, NULL, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0, 0,NULL, 0, 0,NULL, 0, 0,NULL }
 
 
 struct  Carillon__V1__EnqueueRequest__LabelsEntry

@@ -24,6 +24,9 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Carillon__V1__Host Carillon__V1__Host;
 typedef struct Carillon__V1__Host__Work Carillon__V1__Host__Work;
 typedef struct Carillon__V1__Host__LabelsEntry Carillon__V1__Host__LabelsEntry;
+typedef struct Carillon__V1__HostOwners Carillon__V1__HostOwners;
+typedef struct Carillon__V1__AssignHostRequest Carillon__V1__AssignHostRequest;
+typedef struct Carillon__V1__AssignHostResponse Carillon__V1__AssignHostResponse;
 typedef struct Carillon__V1__HostConnection Carillon__V1__HostConnection;
 typedef struct Carillon__V1__HostConnection__OptionsEntry Carillon__V1__HostConnection__OptionsEntry;
 typedef struct Carillon__V1__ConnectionTest Carillon__V1__ConnectionTest;
@@ -114,10 +117,46 @@ struct  Carillon__V1__Host
   Carillon__V1__AddHostRequest *definition;
   size_t n_aliases;
   ProtobufCBinaryData *aliases;
+  Carillon__V1__HostOwners *owners;
 };
 #define CARILLON__V1__HOST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host__descriptor) \
-    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, 0,NULL }
+    , {0,NULL}, CARILLON__V1__HOST__STATE__STATE_UNSPECIFIED, NULL, CARILLON__V1__HOST__AWAY_REASON__AWAY_REASON_UNSPECIFIED, 0,NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, NULL, 0, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, 0,NULL, NULL }
+
+
+struct  Carillon__V1__HostOwners
+{
+  ProtobufCMessage base;
+  size_t n_teams;
+  ProtobufCBinaryData *teams;
+  protobuf_c_boolean shared;
+};
+#define CARILLON__V1__HOST_OWNERS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__host_owners__descriptor) \
+    , 0,NULL, 0 }
+
+
+struct  Carillon__V1__AssignHostRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData host;
+  Carillon__V1__HostOwners *owners;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__ASSIGN_HOST_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__assign_host_request__descriptor) \
+    , {0,NULL}, NULL, 0 }
+
+
+struct  Carillon__V1__AssignHostResponse
+{
+  ProtobufCMessage base;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__ASSIGN_HOST_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__assign_host_response__descriptor) \
+    , 0,NULL }
 
 
 struct  Carillon__V1__HostConnection__OptionsEntry
@@ -180,10 +219,11 @@ struct  Carillon__V1__AddHostRequest
   Carillon__V1__HostConnection *connection;
   protobuf_c_boolean replace;
   protobuf_c_boolean validate_only;
+  Carillon__V1__HostOwners *owners;
 };
 #define CARILLON__V1__ADD_HOST_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__add_host_request__descriptor) \
-    , {0,NULL}, 0,NULL, NULL, 0, 0 }
+    , {0,NULL}, 0,NULL, NULL, 0, 0, NULL }
 
 
 struct  Carillon__V1__AddHostResponse
@@ -315,6 +355,15 @@ void   carillon__v1__host__labels_entry__init
 /* Carillon__V1__Host methods */
 void   carillon__v1__host__init
                      (Carillon__V1__Host         *message);
+/* Carillon__V1__HostOwners methods */
+void   carillon__v1__host_owners__init
+                     (Carillon__V1__HostOwners         *message);
+/* Carillon__V1__AssignHostRequest methods */
+void   carillon__v1__assign_host_request__init
+                     (Carillon__V1__AssignHostRequest         *message);
+/* Carillon__V1__AssignHostResponse methods */
+void   carillon__v1__assign_host_response__init
+                     (Carillon__V1__AssignHostResponse         *message);
 /* Carillon__V1__HostConnection__OptionsEntry methods */
 void   carillon__v1__host_connection__options_entry__init
                      (Carillon__V1__HostConnection__OptionsEntry         *message);
@@ -370,6 +419,15 @@ typedef void (*Carillon__V1__Host__LabelsEntry_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Host_Closure)
                  (const Carillon__V1__Host *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__HostOwners_Closure)
+                 (const Carillon__V1__HostOwners *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AssignHostRequest_Closure)
+                 (const Carillon__V1__AssignHostRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AssignHostResponse_Closure)
+                 (const Carillon__V1__AssignHostResponse *message,
                   void *closure_data);
 typedef void (*Carillon__V1__HostConnection__OptionsEntry_Closure)
                  (const Carillon__V1__HostConnection__OptionsEntry *message,
@@ -427,6 +485,9 @@ extern const ProtobufCMessageDescriptor carillon__v1__host__work__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__host__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__host__state__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__host__away_reason__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__host_owners__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__assign_host_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__assign_host_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__host_connection__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__host_connection__options_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__connection_test__descriptor;

@@ -104,7 +104,9 @@ typedef enum _Carillon__V1__Warning__Code {
   CARILLON__V1__WARNING__CODE__EDITION_REMOVED = 101,
   CARILLON__V1__WARNING__CODE__HOSTS_OMITTED = 102,
   CARILLON__V1__WARNING__CODE__HOSTS_DIFFER = 103,
-  CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED = 104
+  CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED = 104,
+  CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED = 105,
+  CARILLON__V1__WARNING__CODE__STOP_UNDONE = 106
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
 } Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
@@ -394,10 +396,13 @@ struct  Carillon__V1__Approval
   Carillon__V1__Access__Role by;
   protobuf_c_boolean not_self;
   Google__Protobuf__Duration *expires_after;
+  size_t n_approvers;
+  ProtobufCBinaryData *approvers;
+  protobuf_c_boolean not_editor;
 };
 #define CARILLON__V1__APPROVAL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__approval__descriptor) \
-    , CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0, NULL }
+    , CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0, NULL, 0,NULL, 0 }
 
 
 struct  Carillon__V1__Retention__Rule

@@ -1,0 +1,146 @@
+import Messages
+import Units
+
+/// Finds what existing jobs would lose through a change to the teams, so that none stops unnoticed.
+extension StateMachine {
+  typealias Loss = (job: String, effect: JobEffect)
+
+  /// Returns what the jobs of a new team already use outside it, apart from hosts.
+  func effectsToKeep(in team: Team) -> [JobEffect] {
+    var after = self
+    _ = after.access.teams.set(team, named: team.name)
+    var seen: Set<JobEffect> = []
+    return usedEffects { TeamName.owning($0) == team.name }.filter {
+      $0.effect.kind != .host && !after.permits($0.effect, in: $0.module)
+        && seen.insert($0.effect).inserted
+    }.map(\.effect)
+  }
+
+  /// O(jobs × hosts), for the jobs that are not the cluster's own.
+  func losses(after change: AccessChange) -> [Loss] {
+    var after = self
+    after.access = change.table
+    guard after.hasTeams else { return [] }
+    var losses: [Loss] = usedEffects { !after.isClustersOwn($0) }.filter {
+      permits($0.effect, in: $0.module) && !after.permits($0.effect, in: $0.module)
+    }.map { ($0.job, $0.effect) }
+    var counted: [HostDemand: String?] = [:]
+    for job in jobs.order where !jobs[job: job].isHidden && !after.isClustersOwn(module(ofJob: job))
+    {
+      for demand in demands(ofJob: job) {
+        if counted[demand] == nil {
+          let (old, new) = (hostNames(for: demand.kind), after.hostNames(for: demand.kind))
+          counted[demand] = .some(new.count < demand.hosts ? old.subtracting(new).min() : nil)
+        }
+        if case let host?? = counted[demand] {
+          losses.append((jobs[job: job].name, JobEffect(.host, host)))
+        }
+      }
+    }
+    return losses
+  }
+
+  /// Returns the known hosts that can run a kind of work, even if they are away.
+  private func hostNames(for kind: ReadyIndex.KindName) -> Set<String> {
+    let all =
+      sessions.sessions + flows.departed.sessionsIfFew.filter { hasOwnWorker(host: $0.hostLabel) }
+    return Set(
+      (all + addedHosts(for: kind).map(\.identity)).filter { mayRun(kind, on: $0) }.map(\.hostLabel)
+    )
+  }
+
+  private func usedEffects(inModules isWanted: (String) -> Bool)
+    -> [(job: String, module: String, effect: JobEffect)]
+  {
+    func open(_ names: [String]) -> [JobEffect] {
+      names.filter { secrets[$0]?.definition.modules.isEmpty == true }.map {
+        JobEffect(.secret, $0)
+      }
+    }
+    var used: [(job: String, module: String, effect: JobEffect)] = []
+    for slot in jobs.order where !jobs[job: slot].isHidden && isWanted(module(ofJob: slot)) {
+      let job = jobs[version: jobs[job: slot].current].definition
+      let all = effects(ofJob: slot) + open(job.policy.secrets.map(\.name))
+      used += all.map { (job.name, job.module, $0) }
+    }
+    for module in modules.modules where isWanted(module.name) {
+      // The jobs above show what an enabled manifest needs, with the changes that operators have made.
+      let own = effects(of: module).filter {
+        !module.isEnabled || $0.kind == .emitting || $0.kind == .listening
+      }
+      used += (own + open(module.routes.map(\.secret))).map { (module.name, module.name, $0) }
+    }
+    return used
+  }
+}
+
+extension JobEffect {
+  /// The effect as a noun phrase, such as `queue 'reports'`.
+  public var inWords: String {
+    let noun =
+      switch kind {
+      case .host: "host"
+      case .queue: "queue"
+      case .pool: "pool"
+      case .secret: "secret"
+      case .job: "job"
+      case .listening: "incoming event"
+      case .emitting: "outgoing event"
+      case .owner: "owner"
+      }
+    return "\(noun) '\(name)'"
+  }
+}
+
+extension Rendering {
+  static func warnings(about losses: [StateMachine.Loss]) -> [String] {
+    var seen: Set<String> = []
+    let all = losses.filter { seen.insert($0.job).inserted }
+    return all.prefix(10).map { "'\($0.job)' needs \($0.effect.inWords), and can no longer use it" }
+      + (all.count > 10 ? ["\(all.count - 10) more jobs lose something that they need"] : [])
+  }
+
+  static func warnings(
+    aboutCreating team: String, keeping kept: [JobEffect], in machine: StateMachine
+  )
+    -> [String]
+  {
+    var warnings: [String] = []
+    if !kept.isEmpty {
+      let list = kept.prefix(20).map(\.inWords).joined(separator: ", ")
+      warnings.append(
+        "so that its jobs keep running, the team is given \(list): review this with 'clusterctl team get \(team)'"
+      )
+    }
+    if machine.modules.modules.contains(where: {
+      TeamName.owning($0.name) == team && $0.bundle != .zero
+    }) {
+      warnings.append(
+        "if the team's handlers emit undeclared events or enqueue jobs outside the team, allow that with "
+          + "--emit and --job")
+    }
+    let other = machine.jobs.order.map {
+      machine.jobs[version: machine.jobs[job: $0].current].definition
+    }
+    .first { TeamName.owning($0.queue) == team && TeamName.owning($0.module) != team }
+    if let other {
+      warnings.append(
+        "the team can pause queue '\(other.queue)', which job '\(other.name)' uses too")
+    }
+    return warnings
+  }
+
+  static func warnings(aboutGiving host: String, to owners: HostOwners, in machine: StateMachine)
+    -> [String]
+  {
+    let isGeneral = machine.sessions(onHost: host).contains {
+      machine.access.rights(of: machine.sessions[$0].principal).hasEverywhere(.worker)
+    }
+    guard isGeneral, let team = owners.teams.first else { return [] }
+    return [
+      "the worker on '\(host)' has an unlimited role, so it still receives the jobs, secrets and SSH keys of "
+        + "the cluster's operators: to end that, join it with 'clusterctl worker join-command \(host) "
+        + "--team \(team)'"
+    ]
+  }
+}
