@@ -4,8 +4,10 @@
 extension ManifestSource {
   /// The types of a manifest's keys.
   static let keyTypes: [String: KeyType] = [
+    "approval.approvers": .text,
     "approval.by": .text,
     "approval.expiresAfter": .duration,
+    "approval.notEditor": .flag,
     "approval.notSelf": .flag,
     "capabilities.events": .object("events"),
     "capabilities.jobs": .object("jobs"),

@@ -9,6 +9,8 @@ public struct ManifestSource: Sendable {
 
   /// The manifest as strict JSON, with the keys that the state machine reads.
   public let json: Bytes
+  /// The commands that YAML probably reads differently from their author.
+  public let warnings: [YAMLError]
   private var spelling: ManifestSpelling
   /// Whether positions in `json` differ from those in the text as it was written.
   private let isConverted: Bool
@@ -18,6 +20,7 @@ public struct ManifestSource: Sendable {
   /// - Parameter name: The module's name, if the manifest has none.
   public init(json text: Bytes, name: String) throws(YAMLError) {
     let strict = ManifestText.strict(text, name: name)
+    warnings = []
     spelling = ManifestSpelling { path in
       let position = JSONPosition(path: path, in: strict)
       return YAMLPosition(line: position.line, column: position.column)
@@ -39,6 +42,11 @@ public struct ManifestSource: Sendable {
         "a manifest must be a single YAML document", at: documents[1].position,
         hint: "give each module its own directory")
     }
+    var found: [YAMLError] = []
+    for (part, list) in [("jobs", "handlers"), ("events", "listeners")] {
+      for job in root["capabilities"]?[part]?[list]?.items ?? [] { found += try job.checkJob() }
+    }
+    warnings = found
     (spelling, isConverted) = (ManifestSpelling { root.nearest(to: $0).position }, true)
     let rewritten = try spelling.rewrite(root.json(as: Self.shape(of: "module")))
     json = ManifestText.strict(Bytes(rewritten.encoded.utf8), name: name)

@@ -36,6 +36,24 @@ struct SourceText {
     return position
   }
 
+  /// The positions at which the spaces begin that precede a `#` with text directly after it.
+  var tightComments: Set<YAMLPosition> {
+    var (found, position) = (Set<YAMLPosition>(), YAMLPosition(line: 1, column: 1))
+    var spaces: YAMLPosition?
+    for index in bytes.indices where !UTF8.isContinuation(bytes[index]) {
+      let byte = bytes[index]
+      if byte == UInt8(ascii: "#"), let spaces, let next = bytes[(index + 1)...].first,
+        next > 0x20, next != byte
+      {
+        found.insert(spaces)
+      }
+      if byte != 0x20, byte != 9 { spaces = nil } else if spaces == nil { spaces = position }
+      position.column += 1
+      if endsLine(index) { position = YAMLPosition(line: position.line + 1, column: 1) }
+    }
+    return found
+  }
+
   /// Splits the line at a position.
   func line(at position: YAMLPosition) -> (before: String, after: String) {
     var (start, line) = (0, 1)

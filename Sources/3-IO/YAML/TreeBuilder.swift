@@ -76,7 +76,7 @@ struct TreeBuilder {
 
   private mutating func finish(_ content: YAMLNode.Content, _ size: Size, start: YAMLEvent) {
     if let name = start.anchor { anchors[name] = (content, size) }
-    let node = YAMLNode(content: content, position: start.position)
+    let node = YAMLNode(content: content, position: start.position, surprise: start.surprise)
     guard let last = open.indices.last else { return documents.append(node) }
     open[last].children.append(node)
     open[last].size.values += size.values
@@ -101,7 +101,8 @@ struct TreeBuilder {
             ? "to merge several mappings, write <<: [*first, *second]"
             : "remove one of the two, or begin a new list item with '- '")
       }
-      let value = YAMLNode(content: children[index + 1].content, position: position)
+      var value = children[index + 1]
+      value.position = position
       if isMerge {
         merged = try mergedMembers(value)
       } else {

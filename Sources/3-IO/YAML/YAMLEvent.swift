@@ -13,11 +13,13 @@ struct YAMLEvent {
   var position: YAMLPosition
   var anchor: String?
   var hasTag = false
+  var surprise: YAMLNode.Surprise?
 
   /// Calls `body` with each event of a UTF-8 text.
   static func read(_ text: Bytes, _ body: (YAMLEvent) throws(YAMLError) -> Void) throws(YAMLError) {
     let source = SourceText(text)
     try source.check()
+    let tightComments = source.tightComments
     // The parser keeps pointers to itself and to its input, so both have fixed addresses until this
     // function returns. Every event is copied before it is freed.
     let parser = UnsafeMutablePointer<yaml_parser_t>.allocate(capacity: 1)
@@ -38,7 +40,18 @@ struct YAMLEvent {
       }
       defer { unsafe yaml_event_delete(&raw) }
       if unsafe raw.type == YAML_STREAM_END_EVENT { return }
-      if let event = unsafe YAMLEvent(raw) { try body(event) }
+      guard var event = unsafe YAMLEvent(raw) else { continue }
+      let end = unsafe YAMLPosition(raw.end_mark)
+      if case .scalar(let value, isPlain: true) = event.kind {
+        // A blank line takes two line breaks and leaves one. An anchor may have a line of its own.
+        let kept = value.utf8.count { $0 == 10 }
+        if event.anchor == nil, end.line - event.position.line > 2 * kept {
+          event.surprise = .joinedLines
+        } else if tightComments.contains(end) {
+          event.surprise = .cutByComment
+        }
+      }
+      try body(event)
     }
   }
 

@@ -27,6 +27,7 @@ public struct YAMLNode: Sendable {
   var content: Content
   /// Where the value begins or, for a member of a mapping, where its key begins.
   public internal(set) var position: YAMLPosition
+  var surprise: Surprise?
 
   /// Reads the documents of a UTF-8 text, and omits the empty ones.
   public static func documents(in text: Bytes, limits: Limits) throws(YAMLError) -> [YAMLNode] {

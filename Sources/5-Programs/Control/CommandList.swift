@@ -38,8 +38,8 @@ package enum CommandList {
       CommandGroup(
         name: "Security",
         subcommands: [
-          LoginCommand.self, LogoutCommand.self, AccessCommand.self, CertCommand.self,
-          AuditCommand.self,
+          LoginCommand.self, LogoutCommand.self, AccessCommand.self, TeamCommand.self,
+          CertCommand.self, AuditCommand.self,
         ]),
       CommandGroup(
         name: "Maintenance and recovery",

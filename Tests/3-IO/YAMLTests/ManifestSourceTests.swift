@@ -32,6 +32,23 @@ import YAML
     #expect(lines == [3, 7, 12, nil])
   }
 
+  @Test(arguments: [
+    ("command: cd /srv\n  rm -rf cache", "joins"), ("command:\n  cd /srv\n  ls", "joins"),
+    ("steps:\n- command: a\n    b", "joins"), ("command: é issue #42", "ends"),
+    ("command: ls  \t#x\r\nzone: UTC", "ends"), ("command: ls # lists #42", ""),
+    ("command: ls ## lists", ""), ("command: ls a#b\n#zone: UTC", ""), ("command: 'ls' #x", ""),
+    ("command: |\n  a #1\n  b", ""), ("command: >\n  a\n  b", ""), ("command:\n  ls", ""),
+    ("command: a\n\n  b", ""), ("command: &c\n  ls", ""), ("description: a\n  b #1", ""),
+  ])
+  func onlyACommandThatYAMLChangesGetsAWarning(_ keys: String, _ verb: String) throws {
+    let lines = keys.utf8.split(separator: 10, omittingEmptySubsequences: false)
+    let job = lines.map { "      " + String(decoding: $0, as: UTF8.self) }.joined(separator: "\n")
+    let text = "capabilities:\n  events:\n    listeners:\n    - name: j\n\(job)\n"
+    let warnings = try ManifestSource(yaml: Bytes(text.utf8), name: "m").warnings
+    let expected: [Bool] = verb.isEmpty ? [] : [true]
+    #expect(warnings.map { $0.what.hasPrefix("YAML \(verb)") } == expected)
+  }
+
   @Test(arguments: ["", "# nothing", "name: a\n---\nname: b"])
   func aManifestIsOneDocument(_ text: String) {
     #expect(throws: YAMLError.self) { try ManifestSource(yaml: Bytes(text.utf8), name: "") }

@@ -133,6 +133,29 @@ import YAML
     #expect(HostFile.changes(from: host, to: changed) == expected)
   }
 
+  @Test(
+    arguments: [
+      ([], []), (["--team=web"], []), (["--team=db", "--team=app"], ["teams: web -> app, db"]),
+      (["--shared"], ["shared: true", "teams: web -> (removed)"]),
+      (["--no-team"], ["teams: web -> (removed)"]),
+    ] as [([String], [String])])
+  func flagsReplaceTheTeamsAndTheExportKeepsThem(flags: [String], expected: [String]) throws {
+    let old = try HostFlags.parse(["--team=web"]).applied(to: AddHostRequest(host: "h"))
+    let new = try HostFlags.parse(flags).applied(to: old)
+    #expect(HostFile.changes(from: old, to: new) == expected)
+    let text = JSON.array([HostFile.entry(new)]).encoded
+    let read = try HostFile.hosts(in: Bytes(text.utf8), file: "-").map { $0.owners ?? HostOwners() }
+    #expect(read == [new.owners ?? HostOwners()])
+  }
+
+  @Test(arguments: [("", 0), (", teams: []", 1), (", shared: no", 1), (", teams: [web]", 0)])
+  func fileChangesTheTeamsOnlyIfItNamesThem(keys: String, changes: Int) throws {
+    let text = Bytes("hosts: [{name: h}, {name: new\(keys)}]".utf8)
+    var hosts = try HostFile.hosts(in: text, file: "f.yaml")
+    hosts[0].owners = HostOwners(teams: ["web"])
+    #expect(HostFile.changes(from: hosts[0], to: hosts[1]).count == changes)
+  }
+
   @Test(arguments: ["name: a", "secret: s", "{name: b, secrets: s}", "{name: b, labels: [x]}"])
   func mistakeInAFileNamesItsLine(entry: String) {
     let text = Bytes("hosts:\n- name: a\n- \(entry)\n".utf8)

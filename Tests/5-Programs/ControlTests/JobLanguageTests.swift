@@ -158,6 +158,38 @@ import YAML
     #expect(error?.sentence.contains(words) == true && error?.position.line == 2)
   }
 
+  @Test(arguments: [
+    ("placement: {required: }", "placement.required: the value is blank"),
+    ("placement: ", "placement: the value is blank"),
+    ("approval: ", "approval: the value is blank"),
+    ("placement: {required: null}, approval: null", ""), ("placement: {preferred: }", ""),
+  ])
+  func bothRejectOnlyABlankRestriction(keys: String, expected: String) throws {
+    let job = "{name: j, command: x, \(keys)}"
+    let file = try FileObject.documents(file: "j.yaml", text: Bytes(job.utf8))[0]
+    if expected.isEmpty {
+      #expect(try WantedJob(file).job.placement == nil)
+      _ = try manifest(of: job, isYAML: true)
+      return
+    }
+    let problem = #expect(throws: Problem.self) { try WantedJob(file) }
+    let error = #expect(throws: YAMLError.self) { try manifest(of: job, isYAML: true) }
+    #expect(problem?.message == "j.yaml, line 1: \(expected)")
+    #expect(error?.what == expected && error?.position.line == 2)
+  }
+
+  @Test(arguments: [
+    (
+      "j.yaml", "name: j\nplacement:\n  required: ''", "j.yaml, line 3: placement.required is empty"
+    ),
+    ("j.json", #"{"placement": {"required": " "}}"#, "j.json, line 1: placement.required is empty"),
+    ("j.yaml", "name: j\ncommand: echo issue #42", "j.yaml, line 2: YAML ends this command"),
+  ])
+  func warningAboutAJobFileNamesItsLine(name: String, text: String, expected: String) throws {
+    let warnings = try FileObject.documents(file: name, text: Bytes(text.utf8))[0].checkJob()
+    #expect(warnings.map { $0.hasPrefix(expected) } == [true])
+  }
+
   @Test(arguments: [true, false])
   func refusalOfARewrittenKeyPointsToItsLine(isYAML: Bool) throws {
     let job = "{\"name\": \"j\", \"command\": \"x\", \"timeouts\": {\n\"attempt\": 300}}"

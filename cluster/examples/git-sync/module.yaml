@@ -1,7 +1,7 @@
 # Copy this directory and edit the environment below. docs/guides/job-files.md explains the setup.
 # For a cluster with TLS, also copy its authority.pem into this directory.
 name: git-sync
-version: 2.0
+version: 2.1
 edition: 2027
 description: Applies the job files of a git repository.
 capabilities:
@@ -21,6 +21,8 @@ capabilities:
           SYNC_REPOSITORY: https://git.example.org/ops/jobs.git
           SYNC_BRANCH: main
           SYNC_DIRECTORY: jobs
+          # To sync teams too, name a directory outside SYNC_DIRECTORY with a subdirectory for each team.
+          # SYNC_TEAMS_DIRECTORY: teams
           SYNC_OWNER: git
           SYNC_MAX_PRUNE: 50%
           SYNC_ENDPOINTS: 127.0.0.1:7600

@@ -170,7 +170,11 @@ struct ExecutionRefuse: ClusterCommand {
 
 extension ApprovalState {
   fileprivate var approver: String {
-    (notSelf && !requesters.isEmpty ? "another " : "an ") + ChoiceText.name(role)
+    var text = (notSelf && !requesters.isEmpty ? "another " : "an ") + ChoiceText.name(role)
+    if !approvers.isEmpty { text += " among " + approvers.map(People.name).joined(separator: ", ") }
+    guard notEditor else { return text }
+    let names = editors.map(People.name).joined(separator: ", ")
+    return text + ", except the last editor" + (names.isEmpty ? "" : " (\(names))")
   }
 
   var summary: String {

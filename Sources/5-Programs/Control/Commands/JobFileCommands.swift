@@ -154,6 +154,15 @@ struct JobApply: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let wanted = try JobFile.read(file)
+    let stored = try await StoredJobs.read(prune ? nil : wanted.map(\.job.name), on: cluster)
+    try await apply(wanted, over: stored, on: cluster)
+  }
+
+  /// Returns whether the cluster was changed.
+  @discardableResult
+  func apply(_ wanted: [WantedJob], over known: StoredJobs, on cluster: Cluster) async throws
+    -> Bool
+  {
     guard !prune || wanted.count <= JobApplier.maxPruningJobs else {
       throw Problem(
         """
@@ -163,7 +172,7 @@ struct JobApply: ClusterCommand {
         hint: "split the jobs among several owners", status: .data)
     }
     let names = wanted.map(\.job.name)
-    var stored = try await StoredJobs.read(prune ? nil : names, on: cluster)
+    var stored = known
     // The cluster restores a deleted job of this owner, which is listed only for its live executions.
     stored.jobs = stored.jobs.filter { owner.isEmpty || $1.owner != owner || !$1.isDeleted }
     let plans = try wanted.map { try JobPlan($0, in: stored) }
@@ -185,10 +194,9 @@ struct JobApply: ClusterCommand {
       ])
     }
     try checkPruning(pruned.map(\.name), kept: plans.count { $0.stored?.owner == owner })
-    let changes =
-      (isWhole ? whole.plans : stepwise.plans).flatMap(\.changes)
-      + pruned.map(DefinitionChange.init(deleting:))
-    for plan in plans
+    let checked = isWhole ? whole.plans : stepwise.plans
+    let changes = checked.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
+    for plan in checked
     where plan.isDeclared && plan.hasChanges {
       Terminal.printError(
         """
@@ -215,7 +223,7 @@ struct JobApply: ClusterCommand {
     if isDryRun {
       show(changes, on: cluster)
       let hasChanges = changes.contains { $0.action != .unchanged }
-      guard check, hasChanges || !disabled.isEmpty else { return }
+      guard check, hasChanges || !disabled.isEmpty else { return false }
       throw Problem(
         "the cluster differs from the files",
         hint: hasChanges
@@ -242,6 +250,7 @@ struct JobApply: ClusterCommand {
       throw error
     }
     show(changes, on: cluster)
+    return changes.contains { $0.action != .unchanged }
   }
 
   /// Describes the work that depends on a job, which its file does not show.

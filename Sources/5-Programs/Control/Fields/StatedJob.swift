@@ -10,6 +10,9 @@ enum StatedJob {
   static let waits = ["retry.backoff", "retry.delay", "retry.max_delay", jitter]
   private static let jitter = "retry.jitter_percent"
 
+  static let emptyPlacement =
+    "placement.required is empty, so the job may run on any host; give it a value, or remove the key"
+
   /// The state machine's defaults. `StatedJobTests` checks that they agree.
   static let defaults: FieldValues = {
     var job = Job(enabled: true, queue: "default", priority: 5)

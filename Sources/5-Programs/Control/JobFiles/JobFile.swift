@@ -12,6 +12,7 @@ struct WantedJob {
   /// - Parameter edition: The file's edition, which applies unless the job names its own.
   init(_ source: FileObject, edition: Edition = .none) throws(Problem) {
     self.source = source
+    Terminal.warn(try source.checkJob())
     var values = try source.values(of: StatedJob.type, besides: ["schedules", "edition"])
     values["edition"] = try (source.edition() ?? edition).stored.map { .number(UInt64($0)) }
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }

@@ -48,6 +48,17 @@ struct DefinitionChange {
     differences.append(Difference(path: "enabled", before: "false", after: nil))
   }
 
+  /// Replaces the difference in one field.
+  mutating func set(_ path: String, from before: String?, to after: String) {
+    let index = paths.firstIndex(of: path) ?? differences.endIndex
+    differences.removeAll { $0.path == path }
+    if before != after {
+      let old = before == "" ? nil : before
+      differences.insert(Difference(path: path, before: old, after: after), at: index)
+    }
+    if action != .created { action = differences.isEmpty ? .unchanged : .updated }
+  }
+
   var paths: [String] { differences.map(\.path) }
 
   /// Describes the change. A dry run also shows the old and new values as a diff.
@@ -180,6 +191,17 @@ struct JobPlan {
       .filter { $0.enabled == nil && $1.schedule.enabled == false }.map(\.1.change)
     return (own + schedules).filter { !$0.paths.contains("enabled") }.map {
       "\($0.kind) \($0.name)"
+    }
+  }
+
+  /// Takes the module and the queue from the result of the cluster's dry run, because the cluster fills
+  /// them in for a team.
+  mutating func useDefaults(of placed: Job) {
+    if !placed.module.isEmpty, placed.module != job.module {
+      change.set("module", from: stored?.module, to: placed.module)
+    }
+    if !["", "default", job.queue].contains(placed.queue) {
+      change.set("queue", from: stored?.queue, to: placed.queue)
     }
   }
 

@@ -53,6 +53,7 @@ struct JobSetApplier {
       let lacksSchedules =
         item.change == .created && item.changedFields.count < plan.statedSchedules.count
       if item.before != nil || lacksSchedules { return false }
+      if let placed = item.after { plans[index].useDefaults(of: placed) }
       plans[index].add(Set(item.changedFields), owner: template.owner)
     }
     pruned = items.values.compactMap(\.before).sorted { $0.name < $1.name }
@@ -115,7 +116,37 @@ struct JobSetApplier {
           throw source.locating(problem, under: "\(list)[\(index)]")
         }
       }
-      throw problem
+      guard request.validateOnly, TeamName.team(ofOwner: request.owner) != nil,
+        [.notPermitted, .data, .missing].contains(problem.status),
+        let plan = await culprit(of: problem, in: batch)
+      else { throw problem }
+      var located = problem
+      located.message = "\(plan.source.place): \(problem.message)"
+      throw located
+    }
+  }
+
+  /// Finds the job that causes a refusal without a field, such as a denial, by validating halves of the
+  /// batch. A team sees only the error of its sync, which therefore has to name the file.
+  private func culprit(of problem: Problem, in batch: [JobPlan]) async -> JobPlan? {
+    guard await refuses([], with: problem) == false else { return nil }
+    var rest = batch
+    while rest.count > 1 {
+      let half = Array(rest.prefix(rest.count / 2))
+      let isInHalf = await refuses(half, with: problem)
+      rest = isInHalf ? half : Array(rest.dropFirst(half.count))
+    }
+    return await refuses(rest, with: problem) ? rest.first : nil
+  }
+
+  private func refuses(_ batch: [JobPlan], with problem: Problem) async -> Bool {
+    var (trial, quiet) = (request(for: batch, pruning: []), cluster)
+    (trial.validateOnly, quiet.printsWarnings) = (true, false)
+    do {
+      let _: ApplyJobsResponse = try await quiet.write(Methods.JobService.applyJobs, trial)
+      return false
+    } catch {
+      return (error as? Problem)?.message == problem.message
     }
   }
 }

@@ -61,6 +61,9 @@ package struct ModuleManifest {
     } catch {
       throw JSONFile.problem(error, in: text, of: path)
     }
+    for warning in source.warnings {
+      warnings.append("\(path), line \(warning.position.line): \(warning.sentence)")
+    }
     for other in names.dropFirst() {
       warnings.append("\(root)/\(other) is ignored, because \(fileName) is the manifest")
     }
@@ -123,6 +126,10 @@ package struct ModuleManifest {
         let name = entry["name"]?.text ?? entry["handler"]?.text ?? ""
         warnings.append(
           "the timeout of \(name) is \(timeout) ms; if you meant seconds, write \"\(timeout)s\"")
+      }
+      if entry["placement"]?["required"]?.isBlankText == true {
+        let place = prefix(forField: "manifest\(pointer)/\(index)/placement/required")
+        warnings.append((place.isEmpty ? "\(path): " : place) + StatedJob.emptyPlacement)
       }
       guard let handler = entry["handler"]?.text else { continue }
       do throws(Problem) {

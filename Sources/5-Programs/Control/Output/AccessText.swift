@@ -12,10 +12,12 @@ enum AccessText {
 
   /// Returns a binding's scope, such as `module datacenter, in queue nightly`.
   static func scope(_ binding: Binding) -> String {
-    let owners = binding.owner.isEmpty ? [] : [binding.owner]
+    // The owner of a team's syncer follows from the team.
+    let owners: [String] = binding.owner.isEmpty || !binding.team.isEmpty ? [] : [binding.owner]
+    let teams: [String] = binding.team.isEmpty ? [] : [binding.team]
     let parts = [
       ("owner", owners), ("names", binding.names), ("module", binding.modules),
-      ("queue", binding.queues),
+      ("queue", binding.queues), ("team", teams),
     ]
     .filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: " or "))" }
     return parts.isEmpty ? "everything" : parts.joined(separator: ", in ")
@@ -33,6 +35,19 @@ enum AccessText {
   /// Returns a binding's role, such as `operator of module datacenter, at most 100 calls/s`.
   static func role(_ binding: Binding) -> String {
     "\(binding.role.name) of \(scope(binding))" + (quota(binding).map { ", at most \($0)" } ?? "")
+  }
+
+  /// Explains what a revocation leaves to a user of an issuer.
+  ///
+  /// - Parameter person: The person before the revocation, which makes the cluster forget the groups.
+  static func lines(afterRevoking person: Person) -> [String] {
+    let kept = person.bindings.filter { ExternalPrincipal($0.principal)?.kind == .group }
+    let who = person.displayName.isEmpty ? person.principal : person.displayName
+    var lines = [
+      "\(who) can sign in again, and then has the roles of their groups\(kept.isEmpty ? "" : ":")"
+    ]
+    lines += kept.map { "  \(role($0)), through \($0.principal)" }
+    return lines + ["to prevent that, run 'clusterctl access lock \(person.principal)'"]
   }
 
   static func lines(_ identity: WhoAmIResponse) -> [String] {

@@ -18,15 +18,21 @@ enum HostText {
       .init("HOST"), .init("STATE"), .init("BUSY", .right), .init("WORKERS"), .init("VERSION"),
       .init("REASON"),
     ]
-    var table = Table(columns + (wide ? [.init("LABELS")] : []))
+    let hasTeams = hosts.contains { $0.owners != nil }
+    let extra: [String] = (hasTeams ? ["TEAMS"] : []) + (wide ? ["LABELS"] : [])
+    var table = Table(columns + extra.map { Table.Column($0) })
     for host in hosts {
       let state = presence(of: host, now: now)
       let workers = host.workers.prefix(3) + (host.workers.count > 3 ? ["…"] : [])
-      let cells = [
+      var cells = [
         host.name, state + (host.maintenance == nil ? "" : ", \(maintenance(of: host))"),
         "\(host.running)/\(host.capacity)", workers.joined(separator: ","),
         host.softwareVersion, reason(of: host),
       ]
+      if hasTeams {
+        let owners = host.owners ?? HostOwners()
+        cells.append(owners.shared ? "shared" : owners.teams.joined(separator: ","))
+      }
       table.add(cells + (wide ? [labels(of: host).joined(separator: ",")] : []))
     }
     return table
@@ -52,7 +58,26 @@ enum HostText {
       "allowed users": connection.users.joined(separator: ", "),
       "recorded key": host.connectionTest?.hostKey ?? "",
     ])
-    return ["host \(host.name)"] + fields + host.work.map { "  " + line($0, now: now) }
+    let teams = FieldLine.all(["teams": host.owners?.inWords ?? ""])
+    let work = host.work.map { "  " + line($0, now: now) }
+    return ["host \(host.name)"] + fields + teams + work
+  }
+
+  /// Says who can use a host. `owners` is nil if the cluster has no teams.
+  static func users(of host: String, _ owners: HostOwners?) -> String {
+    let start = "host '\(host)' can be used by"
+    guard let owners else {
+      return """
+        \(start) everybody who may create a job, unless its key or its worker's role is limited; to \
+        keep people apart, see 'clusterctl team create --help'
+        """
+    }
+    if owners.shared { return "\(start) every team" }
+    if owners.teams.isEmpty {
+      return "\(start) no team: to change that, run 'clusterctl host update \(host) --team NAME'"
+    }
+    let noun = owners.teams.count == 1 ? "team" : "the teams"
+    return "\(start) \(noun) \(owners.inWords), but by no other team"
   }
 
   static func aliasLines(of host: Host?) -> [String] {

@@ -12,9 +12,9 @@ struct AccessGrant: ClusterCommand {
       token is shown only once. With -o name, a token is always created, and nothing else is \
       printed.
 
-      Use --module, --queue and --name to limit the role to part of the cluster. Granting the \
-      same role again replaces the earlier grant; to keep both, give the new grant its own name \
-      with --binding.
+      Use --team, --module, --queue and --name to limit the role to part of the cluster. Granting the \
+      same role again replaces the earlier grant, unless that is for another team; to keep both, give \
+      the new grant its own name with --binding.
 
       A runner may run its jobs, and see and cancel its own runs. The role backup may only take backups. \
       An approver may view jobs, and approve or reject their runs. A syncer may view jobs, and apply \
@@ -25,6 +25,7 @@ struct AccessGrant: ClusterCommand {
 
       Examples:
         clusterctl access grant alice viewer
+        clusterctl access grant billing-ci publisher --team billing
         clusterctl access grant group:company/helpdesk runner --name 'restart*'
         clusterctl access grant night-shift operator --module datacenter --days 90
         clusterctl access grant ci publisher --name 'deploy.*' --calls 100 \\
@@ -40,6 +41,10 @@ struct AccessGrant: ClusterCommand {
   var role: String
   @Option(help: ArgumentHelp("The owner whose jobs a syncer may apply.", valueName: "name"))
   var owner = ""
+  @Option(
+    help: ArgumentHelp("Limit the role to what this team owns.", valueName: "name"),
+    completion: Team.completion)
+  var team: String?
   @Option(help: "Limit the role to this module. Can be repeated.") var module: [String] = []
   @Option(help: "Limit the role to this queue. Can be repeated.") var queue: [String] = []
   @Option(
@@ -50,7 +55,8 @@ struct AccessGrant: ClusterCommand {
       """, valueName: "pattern"))
   var name: [String] = []
   @Option(
-    help: ArgumentHelp("The name of the role binding (default: WHO-ROLE).", valueName: "name"))
+    help: ArgumentHelp(
+      "The name of the role binding (default: WHO-ROLE, or TEAM.WHO-ROLE).", valueName: "name"))
   var binding = ""
   @Option(
     help: ArgumentHelp(
@@ -142,6 +148,8 @@ struct AccessGrant: ClusterCommand {
         status: .usage
       )
     }
+    // An unset shell variable must not grant the role for the whole cluster.
+    guard team != "" else { throw Problem("--team must not be empty", status: .usage) }
     let rate = bytes.flatMap { SizeText.parse($0) }
     if let bytes, rate == nil {
       throw Problem(
@@ -155,7 +163,7 @@ struct AccessGrant: ClusterCommand {
     return Binding(
       name: binding, principal: who, role: role, modules: module, names: name, queues: queue,
       quota: .init(callsPerSecond: calls ?? 0, streams: streams ?? 0, bytesPerSecond: rate ?? 0),
-      owner: owner)
+      owner: owner, team: team ?? "")
   }
 
   /// Returns the subject of the `--certificate`, or an empty string if the flag is not given.
@@ -245,6 +253,9 @@ struct AccessRevoke: ClusterCommand {
       single one with --id or --binding. Open streams that depend on the revoked access are \
       closed immediately.
 
+      A user of single sign-on can sign in again, and keeps the roles of their groups. To prevent that, \
+      use 'clusterctl access lock'.
+
       Examples:
         clusterctl access revoke night-shift
         clusterctl access revoke --binding night-shift-operator
@@ -268,6 +279,11 @@ struct AccessRevoke: ClusterCommand {
         "specify what to revoke", hint: "give exactly one of a name, --id and --binding",
         status: .usage)
     }
+    var user: Person?
+    if let who, who.contains("@") || who.hasPrefix("user:") {
+      let found = try? await cluster.people(matching: who)
+      user = found?.first(where: { !$0.locked })
+    }
     let done: Empty =
       if let binding {
         try await cluster.write(
@@ -278,7 +294,11 @@ struct AccessRevoke: ClusterCommand {
           RevokeTokenRequest(token: id ?? "", principal: who ?? ""))
       }
     Printer(format: cluster.output).object(done, name: given[0]) {
-      [who == nil ? "revoked \(given[0])" : "revoked all tokens and roles of \(given[0])"]
+      guard let user else {
+        return [who == nil ? "revoked \(given[0])" : "revoked all tokens and roles of \(given[0])"]
+      }
+      return ["revoked the tokens and the personal roles of \(given[0])"]
+        + AccessText.lines(afterRevoking: user)
     }
   }
 }

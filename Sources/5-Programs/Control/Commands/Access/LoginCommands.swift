@@ -222,7 +222,8 @@ struct LogoutCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "logout", abstract: "Remove your saved login for a cluster.",
     discussion: """
-      The token itself remains valid. To invalidate it, use 'clusterctl access revoke'.
+      A sign-in from --browser or --jwt-file also ends in the cluster. A token that you entered remains \
+      valid, until an admin revokes it with 'clusterctl access revoke'.
 
       Examples:
         clusterctl logout
@@ -234,10 +235,34 @@ struct LogoutCommand: AsyncParsableCommand {
   func run() async throws {
     let addresses = try Context.resolve(flags: global.endpoint).addresses
     let logins = try Logins.required()
-    guard try logins.read().contains(where: { $0.overlaps(addresses) }) else {
+    let ended = try logins.read().filter { $0.overlaps(addresses) }
+    guard !ended.isEmpty else {
       return Terminal.print("you are not logged in to \(addresses[0])")
     }
     try logins.update { $0.removeAll { $0.overlaps(addresses) } }
+    for login in ended {
+      do { try await signOut(login) } catch {
+        let reason = (error as? Problem)?.message ?? "\(error)"
+        Terminal.warn(["your token remains valid until it expires or is revoked: \(reason)"])
+      }
+    }
     Terminal.print("logged out of \(addresses[0])")
+  }
+
+  /// Uses only the login's own token and addresses, whatever the flags and the environment say.
+  private func signOut(_ login: Login) async throws {
+    let context = Context(addresses: login.addresses, origin: "your login")
+    var options = try context.transport(global, authority: login.authority)
+    try options.setToken(login.token, for: login.addresses)
+    let cluster = try await Cluster.connect(global, context, options)
+    do {
+      let _: Empty = try await cluster.write(Methods.AccessService.signOut, SignOutRequest())
+    } catch let problem as Problem where [.data, .notPermitted].contains(problem.status) {
+      // The token is not a sign-in, or has already ended.
+    } catch {
+      await cluster.close()
+      throw error
+    }
+    await cluster.close()
   }
 }

@@ -36,6 +36,10 @@ struct AccessLock: ClusterCommand {
     commandName: "lock", abstract: "Lock a person or program out.",
     discussion: """
       Ends all tokens, sessions and streams, and rejects every sign-in until 'clusterctl access unlock'.
+      You can also lock out an address that has never signed in.
+
+      The output lists the person's schedules, the tokens that they created, and their unfinished \
+      executions, none of which is stopped.
 
       Examples:
         clusterctl access lock alice@example.org
@@ -107,12 +111,47 @@ extension Cluster {
   fileprivate func setLockOut(of who: String, _ locked: Bool) async throws {
     let person: Person = try await write(
       Methods.AccessService.setLockOut, SetLockOutRequest(principal: who, locked: locked))
-    if person.signInTime == nil, ExternalPrincipal(who) != nil {
+    if person.signInTime == nil, ExternalPrincipal(who) != nil || who.contains("@") {
       Terminal.warn(["nobody has signed in as '\(who)': check it with 'clusterctl access people'"])
     }
     let name = AccessText.person(person.principal, person.displayName)
-    Printer(format: output).object(person, name: person.principal) {
-      ["\(name) is \(locked ? "locked out" : "unlocked")"]
+    var left = person.leftBehind
+    if locked, output == .table || output == .wide {
+      left += await unfinishedExecutions(of: person.principal)
     }
+    var lines = ["\(name) is \(locked ? "locked out" : "unlocked")"]
+    if !left.isEmpty { lines.append("left behind, and not stopped by the lock-out:") }
+    lines += left.map { "  " + $0 }
+    Printer(format: output).object(person, name: person.principal) { lines }
+  }
+
+  /// Describes the first executions that a principal has started. The lock-out has already succeeded, so
+  /// a failure is only a warning.
+  private func unfinishedExecutions(of principal: String) async -> [String] {
+    let states = FilterText.any("state", ["PENDING", "DELAYED", "BLOCKED", "RUNNING"])
+    let filter = FilterText.all([FilterText.term("creator", principal), states])
+    var search = ExecutionPager(limit: 50, patience: timeout)
+    do {
+      while !search.isOver {
+        let start = TimeText.now()
+        let page: ListExecutionsResponse = try await read(
+          Methods.ExecutionService.listExecutions,
+          ListExecutionsRequest(
+            pageSize: search.pageSize, pageToken: search.token, filter: filter, omitParts: true))
+        search.add(page, took: TimeText.now() - start)
+      }
+    } catch {
+      let reason = (error as? Problem)?.message ?? "\(error)"
+      Terminal.warn(["cannot list the unfinished executions of \(principal): \(reason)"])
+    }
+    var lines = search.found.map { execution -> String in
+      let state =
+        execution.awaitsApproval ? "waiting for approval" : ChoiceText.name(execution.state)
+      return "execution \(execution.id) of \(execution.job), \(state)"
+    }
+    if !search.token.isEmpty {
+      lines.append("there may be more: clusterctl execution list --filter '\(filter)'")
+    }
+    return lines
   }
 }

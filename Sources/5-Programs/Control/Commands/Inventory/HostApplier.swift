@@ -42,8 +42,14 @@ struct HostApplier: ParsableArguments {
         let (name, changes) = (host.host, HostFile.changes(from: stored[host.host], to: host))
         (host.replace, host.validateOnly) = (stored[name] != nil, isCheck)
         if retesting.contains(name) || !changes.isEmpty {
+          // Unchanged teams are left out, so that the request cannot undo a concurrent assignment.
+          var request = host
+          if let old = stored[name], host.owners == (old.owners ?? HostOwners()) {
+            request.owners = nil
+          }
           do {
-            let answer: AddHostResponse = try await cluster.write(Methods.HostService.addHost, host)
+            let answer: AddHostResponse = try await cluster.write(
+              Methods.HostService.addHost, request)
             Terminal.warn(answer.warnings)
             // A host that has a worker is not tested.
             if !isCheck, !answer.testExecution.isEmpty {

@@ -2,7 +2,7 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The flags that describe a host without a worker.
+/// The flags that describe a host without a worker, and the teams that can use any host.
 struct HostFlags: ParsableArguments {
   @Option(help: ArgumentHelp("How workers reach the host (default: ssh).", valueName: "launcher"))
   var via: String?
@@ -21,6 +21,29 @@ struct HostFlags: ParsableArguments {
   var allowUser: [String] = []
   @Option(help: ArgumentHelp("Remove an allowed account. Repeatable.", valueName: "name"))
   var disallowUser: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "Give the host to this team, instead of its current teams. Repeatable.", valueName: "name"),
+    completion: Team.completion)
+  var team: [String] = []
+  @Flag(help: "Let every team use the host.") var shared = false
+  @Flag(help: "Let no team use the host.") var noTeam = false
+
+  func validate() throws {
+    guard [!team.isEmpty, shared, noTeam].count(where: { $0 }) > 1 else { return }
+    throw ValidationError("use only one of --team, --shared and --no-team")
+  }
+
+  /// Nil if the flags leave the host's teams unchanged.
+  var owners: HostOwners? {
+    team.isEmpty && !shared && !noTeam ? nil : HostOwners(teams: Set(team).sorted(), shared: shared)
+  }
+
+  /// Whether a flag is given that applies only to a host without a worker.
+  var describesConnection: Bool {
+    [via, secret, workers].contains { $0 != nil }
+      || [label, with, allowUser, disallowUser].contains { !$0.isEmpty }
+  }
 
   /// Returns the labels with which an import remembers `--with`, to distinguish those options from
   /// values that have left the inventory.
@@ -46,6 +69,7 @@ struct HostFlags: ParsableArguments {
     let remembered = try remembered().filter { old.labels[$0.key] != nil }
     host.labels = host.labels.setting(remembered).setting(try Self.pairs(label, "--label"))
     host.connection = connection
+    host.owners = owners ?? old.owners
     return host
   }
 

@@ -13,6 +13,7 @@ struct HostAdd: ClusterCommand {
       Examples:
         clusterctl host add web7 --via ssh --label role=web --with user=deploy --secret ssh/key
         clusterctl host add db2 --with host=10.0.0.8 --with become=postgres --secret ssh/key
+        clusterctl host add db3 --secret ssh/key --team billing
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -21,17 +22,25 @@ struct HostAdd: ClusterCommand {
   @OptionGroup var applier: HostApplier
 
   func run(on cluster: Cluster) async throws {
-    try await applier.apply([flags.applied(to: AddHostRequest(host: host))], over: [:], on: cluster)
+    let added = try flags.applied(to: AddHostRequest(host: host))
+    let done = try await applier.store([added], over: [:], on: cluster)
+    if !applier.dryRun { await cluster.reportUsers(ofHost: host) }
+    try await applier.wait(for: done.tests, on: cluster)
   }
 }
 
 struct HostUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "update", abstract: "Change an SSH host, and test its connection again.",
+    commandName: "update",
+    abstract: "Change an SSH host and test it again, or give any host to teams.",
     discussion: """
       Labels and options that you do not name are unchanged. An empty value removes one.
 
+      On their own, --team, --shared and --no-team also apply to a host that has a worker or has not \
+      joined yet, and do not test the connection.
+
       Examples:
+        clusterctl host update db1 --team billing
         clusterctl host update web7 --label rack=b4 --with become=
         clusterctl host update db2 --allow-user postgres --disallow-user app
         clusterctl host update web7
@@ -43,9 +52,16 @@ struct HostUpdate: ClusterCommand {
   @OptionGroup var applier: HostApplier
 
   func run(on cluster: Cluster) async throws {
+    if let owners = flags.owners, !flags.describesConnection {
+      let (answer, line) = try await cluster.assign(host, to: owners, isDryRun: applier.dryRun)
+      return Printer(format: cluster.output).object(answer, name: host) { [line] }
+    }
     let stored = try await HostApplier.stored(on: cluster)
     guard let old = stored[host] else {
-      throw Problem("no host '\(host)' was added with 'clusterctl host add'", status: .missing)
+      throw Problem(
+        "no host '\(host)' was added with 'clusterctl host add'",
+        hint: "for a host with a worker, you can change only --team, --shared and --no-team",
+        status: .missing)
     }
     try await applier.apply([flags.applied(to: old)], over: stored, retesting: [host], on: cluster)
   }
@@ -55,6 +71,9 @@ struct HostApply: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "apply", abstract: "Add or replace the SSH hosts that a file lists.",
     discussion: """
+      The keys 'teams' and 'shared' say which teams can use a host. A host without these keys keeps \
+      its teams, and 'teams: []' takes it away from them.
+
       Examples:
         clusterctl host apply -f hosts.yaml --dry-run
         clusterctl host apply -f hosts.yaml

@@ -14,7 +14,8 @@ extension Secret: NamedResource {
   /// A phrase that says which jobs may use the secret.
   var audience: String {
     guard !modules.isEmpty else { return noJobs ? "no jobs" : "all jobs" }
-    return "the \(noJobs ? "hooks" : "jobs") of \(modules.joined(separator: ", "))"
+    let names = modules.joined(separator: ", ")
+    return (noJobs ? "\(names), only for hooks and SSH hosts" : "the jobs of \(names)")
       + (adminOnly ? " (admin only)" : "")
   }
 

@@ -109,9 +109,14 @@ struct SecretSet: ClusterCommand {
       let made: Secret = try await cluster.write(
         Methods.SecretService.createSecret,
         CreateSecretRequest(secret: secret, validateOnly: dryRun))
-      let keys: SecretKeys? = try? await cluster.read(
-        Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
-      Terminal.warn(keys?.warnings ?? [])
+      // For a team's operator, reading the keys would only add a denial to the audit log.
+      let caller: WhoAmIResponse? = try? await cluster.read(
+        Methods.AccessService.whoAmI, WhoAmIRequest())
+      if caller?.accessEnabled != true || caller?.role == .admin {
+        let keys: SecretKeys? = try? await cluster.read(
+          Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
+        Terminal.warn(keys?.warnings ?? [])
+      }
       // The request cannot express --jobs, which overrides the default for the cluster's own secrets.
       let isOverridden = made.noJobs != secret.noJobs && settings.given.paths.contains("no_jobs")
       return isOverridden && !dryRun ? try await update(secret, on: cluster) : made

@@ -14,8 +14,12 @@ struct WorkerJoin: ClusterCommand {
       new token for worker-HOST, which has only the worker role. The cluster renews the token \
       while the worker is connected.
 
+      With --team, the worker runs only that team's jobs. It keeps this limit when you join the host \
+      again, until you revoke its role.
+
       Examples:
         clusterctl worker join-command db1
+        clusterctl worker join-command db1 --team billing
         clusterctl worker join-command db1 --service --user postgres \\
           --label rack=b4 | ssh db1 sh
         clusterctl worker join-command build1 -- --slots 16 \\
@@ -40,6 +44,11 @@ struct WorkerJoin: ClusterCommand {
   @Option(
     help: "Limit the worker and its token to this queue. Can be repeated (default: all queues).")
   var queue: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "Limit the worker and its token to this team, and give the host to it.", valueName: "name"),
+    completion: Team.completion)
+  var team: String?
   @Option(
     help: ArgumentHelp(
       "The addresses at which the host reaches the nodes (default: the members' addresses).",
@@ -71,6 +80,7 @@ struct WorkerJoin: ClusterCommand {
     for name in queue where !WorkerOptions.isQueueName(name) {
       throw ValidationError("invalid queue name '\(name)': \(WorkerOptions.queueNameRule)")
     }
+    if team == "" { throw ValidationError("--team must not be empty") }
     if user.contains("") { throw ValidationError("--user must not be empty") }
     if flags.contains(where: { $0 == "--data" || $0.hasPrefix("--data=") }) {
       throw ValidationError("--data must come before the separator '--'")
@@ -106,6 +116,11 @@ struct WorkerJoin: ClusterCommand {
       }
       line.token = try await makeToken(for: line.principal, lifetime, cluster)
     }
+    if let team {
+      let assigned = try await cluster.assign(host, to: HostOwners(teams: [team]), isDryRun: false)
+      Terminal.printError(assigned.line)
+    }
+    await cluster.reportUsers(ofHost: host)
     if let end = authorities.map(\.end).max() {
       Terminal.printError(
         """
@@ -152,11 +167,12 @@ struct WorkerJoin: ClusterCommand {
     return members.isEmpty ? cluster.context.addresses : members
   }
 
-  private func makeToken(for who: String, _ lifetime: TimeSpan?, _ cluster: Cluster) async throws
-    -> AccessToken
-  {
+  /// Returns the worker's role, which replaces that of an earlier join.
+  ///
+  /// - Parameter existing: The principal's current bindings.
+  func binding(for who: String, beside existing: [Binding]) throws(Problem) -> Binding {
     // A token has all the roles of its principal, so the principal must be only a worker.
-    if let other = try await cluster.bindings(of: who).first(where: { $0.role != .worker }) {
+    if let other = existing.first(where: { $0.role != .worker }) {
       throw Problem(
         """
         \(who) also has the \(other.role.name) role, so its token would have more than worker \
@@ -165,10 +181,29 @@ struct WorkerJoin: ClusterCommand {
         hint: "revoke that role first: clusterctl access revoke --binding \(other.name)",
         status: .failed)
     }
+    // A forgotten --team must not send the secrets of the whole cluster to a team's host.
+    let earlier = existing.first { !$0.team.isEmpty }
+    guard let limit = team ?? earlier?.team else {
+      return Binding(principal: who, role: .worker, queues: queue)
+    }
+    let name = earlier?.name ?? "\(who)-worker"
+    if let other = existing.first(where: { $0.name != name && $0.team != limit }) {
+      throw Problem(
+        "\(who) is also \(AccessText.role(other)), so its token would not be limited to team \(limit)",
+        hint: "revoke that role first: clusterctl access revoke --binding \(other.name)",
+        status: .failed)
+    }
+    return Binding(name: name, principal: who, role: .worker, queues: queue, team: limit)
+  }
+
+  private func makeToken(for who: String, _ lifetime: TimeSpan?, _ cluster: Cluster) async throws
+    -> AccessToken
+  {
+    let existing = try await cluster.bindings(of: who)
+    let role = try binding(for: who, beside: existing)
     let new = NewToken()
     var request = CreateTokenRequest(
-      token: Token(principal: who), lifetime: lifetime,
-      binding: Binding(principal: who, role: .worker, queues: queue))
+      token: Token(principal: who), lifetime: lifetime, binding: role)
     request.secretHash = new.hash
     request.token?.fixedExpiry = fixedExpiry
     let made: CreateTokenResponse = try await cluster.write(
@@ -181,6 +216,9 @@ struct WorkerJoin: ClusterCommand {
         : "; it expires on \($0), so join the host again before then"
     }
     Terminal.printError("the command contains a new token for \(who)\(expiry ?? "")")
+    if !role.team.isEmpty {
+      Terminal.printError("the worker runs only the jobs of team \(role.team)")
+    }
     return new.token
   }
 }
