@@ -360,7 +360,7 @@ add(
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests",
-      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "Messages", "Units"]),
+      ["TestKit", "StateMachine", "Scheduler", "ReleasedLog", "APISchema", "Messages", "Units"]),
     tests(
       "ReleasedLogTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),

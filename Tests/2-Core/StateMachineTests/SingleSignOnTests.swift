@@ -185,6 +185,45 @@ extension SingleNode {
     #expect(node.roles == [.operator] && !node.machine.access.isLockedOut(user))
   }
 
+  /// Some providers set `iat` five minutes back.
+  @Test func revocationFollowsTheTimesOfTheProvider() throws {
+    var node = SingleNode.withIssuer()
+    let issuer = node.machine.access.trustedIssuers[0]
+    var browser = ExchangeTokenCommand(
+      issuer: issuer.id, issuerVersion: issuer.version, displayName: "",
+      groups: ["group:company/ops"],
+      secretHash: SingleNode.hash("a"))
+    browser.fetched = node.clock - .minutes(5)
+    node.apply([Command(CommandHeader(.exchangeToken, principal: user), body: browser.encoded())])
+    node.tick(after: .seconds(10))
+    let old = node.exchange("b", ["ops"], issued: node.clock - .minutes(5))
+    node.send(.revokeToken, RevokeTokenRequest(principal: user))
+    node.tick(after: .seconds(5))
+    try node.continueReloaded()
+    let new = node.exchange("c", ["ops"], issued: node.clock - .minutes(5))
+    #expect(node.apply([old, new]).map(\.isSuccess) == [false, true])
+  }
+
+  @Test func addressIsLockedOutBeforeItsFirstSignIn() {
+    var node = SingleNode.withIssuer()
+    let address = AccessTable.principal(ofAddress: "U1@example.org")
+    node.lock(address)
+    #expect(node.enter("a", "ops") == .refused(.signIn(.lockedOut)))
+    node.lock(address, false)
+    #expect(node.enter("a", "ops").isSuccess)
+  }
+
+  @Test func adminOfAnIssuerCreatesTokensOnlyForWorkers() {
+    var node = SingleNode.withIssuer()
+    node.enter("a", "root")
+    let join = CreateTokenRequest(
+      token: Token(principal: "db1"), secretHash: SingleNode.hash("w"),
+      binding: Binding(principal: "db1", role: .worker))
+    #expect(node.send(.createToken, join, principal: user).isSuccess)
+    let more = CreateBindingRequest(binding: Binding(principal: "db1", role: .admin))
+    #expect(node.send(.createBinding, more, principal: user) == .refused(.signIn(.lastingToken)))
+  }
+
   @Test func lockOutEndsAllAccessUntilItIsUndone() throws {
     var node = SingleNode.withIssuer()
     func addTwin(_ name: String) {
@@ -290,7 +329,7 @@ extension SingleNode {
     let cases: [(String, Reason?)] = [
       ("group:company/K", nil), ("group:company/k", nil), ("group:company//IT/Büro 1", nil),
       ("user:company/repo:ops/jobs:ref:main", nil), ("group:other/a", .notFound),
-      ("group:company/", .nameInvalid), ("group:dba", .nameInvalid),
+      ("group:company/", .nameInvalid), ("group:dba", nil),
       ("node:company/a", .nameInvalid),
       ("group:company/a\nb", .nameInvalid),
     ]

@@ -78,8 +78,8 @@ import Units
     case .getPool, .listPools, .listHolds: []
     // `EventTypeTests` has these.
     case .getEventType, .listEventTypes: []
-    // Only admins of the whole cluster may call these.
-    case .getSecret, .listSecrets: []
+    // `NonInterferenceTests` has these.
+    case .getSecret, .listSecrets, .getTeam, .listTeams: []
     // `OperationTests` has these.
     case .getOperation, .listOperations, .operationCount: []
     // It leaves out what it does not find, and comes after `requeueSource`.

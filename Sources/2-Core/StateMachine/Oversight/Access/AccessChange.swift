@@ -35,11 +35,13 @@ struct AccessChange {
   mutating func put(_ binding: BindingRecord) {
     table.put(binding)
     write(.binding, binding.id, binding.encoded())
+    noteChange(ofTeam: binding.grant.team)
   }
 
   mutating func remove(_ binding: BindingRecord) {
     table.remove(binding)
     write(.binding, binding.id, nil)
+    noteChange(ofTeam: binding.grant.team)
   }
 
   mutating func set(_ team: Team?, named name: String) {
@@ -47,8 +49,19 @@ struct AccessChange {
   }
 
   mutating func set(_ owners: HostOwners, ofHost name: String) {
-    guard owners != table.teams.hosts[name] ?? HostOwners() else { return }
+    let old = table.teams.hosts[name] ?? HostOwners()
+    guard owners != old else { return }
     writes.append(table.teams.set(owners, ofHost: name))
+    for team in Set(old.teams).symmetricDifference(owners.teams).sorted() {
+      noteChange(ofTeam: team)
+    }
+  }
+
+  /// Members and hosts are fields of a team, so an update that expects an earlier version must fail.
+  private mutating func noteChange(ofTeam name: String) {
+    guard var team = table.teams.all[name] else { return }
+    team.version += 1
+    set(team, named: name)
   }
 
   private mutating func write(_ kind: Keys.Kind, _ id: RecordID, _ value: Bytes?) {

@@ -230,6 +230,8 @@ extension StateMachine {
         _ = try add(binding, command, to: &change)
       }
     }
+    // All of this is one new version.
+    change.set(stored, named: team.name)
     return change
   }
 
