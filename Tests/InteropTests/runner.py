@@ -100,7 +100,7 @@ def main(suite: str, tests: list[str]) -> None:
         nodes.Node.default_environment = {"CARILLON_DISK_SEGMENT": str(9 << 20)}
     with tempfile.TemporaryDirectory() as stubs:
         try:
-            if suite == "grpc":
+            if suite in ("grpc", "teams"):
                 generate_stubs(stubs)
             unittest.main(module=None, argv=["run", *tests, "-v"], testRunner=Runner)
         except nodes.Terminated as ending:

@@ -28,6 +28,7 @@ watched_paths=(
   'bucket: '{Sources/3-IO/Curl,Sources/{2-Core/StateMachine/Runs,4-Runtime/Services}/LogArchive,Tests/InteropTests/bucket}
   'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker}}
   'conformance: '{Tests/{ConformanceTests,4-Runtime/ScriptedWorker},tools/conformance}
+  'teams: '{Sources/2-Core/StateMachine/Oversight/{Access,Teams},cluster/examples/git-sync,Tests/InteropTests/teams}
   'notices: '{Sources/3-IO/Notifications,Tests/InteropTests/notices}
   'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}

@@ -34,7 +34,7 @@ run_schedule() {
     start_in_idle_time 'unit simulator'
   fi
   # These lanes take about equally long, and keep fault injection and the browser apart.
-  side_by_side 'failpoints power-cuts console' 'commands processes notices rest python fuzz' \
+  side_by_side 'failpoints power-cuts teams console' 'commands processes notices rest python fuzz' \
     "$waiting handlers django launchers bucket"
   # Each of these lanes needs a whole CPU, and the package's test limits the time until a first job runs.
   side_by_side package "hosts $tolerant"

@@ -240,6 +240,9 @@ step_launchers() {
 describe bucket slow clients "logs in SeaweedFS: every reader, outages, a new leader and a restored copy"
 step_bucket() { python_tests bucket; }
 
+describe teams slow clients "teams on one cluster: their boundaries, their files in git, and every method and page"
+step_teams() { python_tests teams; }
+
 describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"
 step_notices() { python_tests_in_turns 2 notices; }
 
@@ -248,7 +251,7 @@ describe console slow console "each page in Chromium, and the actions on jobs, e
 step_console() {
   local cases=(test_jobs test_access test_cluster test_proxy test_events test_notices)
   cases+=(test_runner test_single_sign_on test_parameter_forms test_manual test_first_hour)
-  cases+=(test_repair test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
+  cases+=(test_repair test_commands test_team_pages test_pages.Routes test_pages.Pages.test_without_scripts)
   # These come last, because their estate keeps running jobs until the suite ends.
   cases+=(test_overview test_budget)
   [ "$full" = no ] || cases=()

@@ -605,6 +605,11 @@ CONSOLE: list[Case] = [
     ("AccessService.ExchangeToken", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32), "jwt": "a.b.c"}),
     ("AccessService.SetLockOut", "|UNIMPLEMENTED|NOT_FOUND", {"principal": "user:i-~/a", "locked": True}),
     ("AccessService.DeleteIssuer", "|UNIMPLEMENTED|NOT_FOUND", {"issuer": "i-~"}),
+    # Teams require access control, so only their rejections can be reached.
+    ("AccessService.CreateTeam", "FIELD_INVALID|UNIMPLEMENTED", {"team": {"name": "t-~"}}),
+    ("AccessService.UpdateTeam", "NOT_FOUND|UNIMPLEMENTED", {"team": {"name": "t-~"}}),
+    ("AccessService.RecordSync", "NOT_FOUND|UNIMPLEMENTED", {"team": "t-~", "sync": {"commit": "a"}}),
+    ("AccessService.DeleteTeam", "NOT_FOUND|UNIMPLEMENTED", {"team": "t-~"}),
 ]
 
 def of_consumer(method: str, expected: str = "", **fields: Any) -> Case:
@@ -770,6 +775,8 @@ HOSTS: list[Case] = [
     ("HostService.ResumeHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
     ("HostService.AddHost", "|UNIMPLEMENTED", {"host": "added-~", "connection": {"launcher": "none"}}),
+    ("HostService.AssignHost", "|UNIMPLEMENTED", {"host": "added-~"}),
+    ("HostService.AssignHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "added-~", "owners": {"teams": ["none-~"]}}),
     ("HostService.ForgetHost", "|NOT_FOUND|UNIMPLEMENTED", {"host": "added-~"}),
     ("ExecutionService.RunCommand", "|UNIMPLEMENTED", {
         "command": "true", "placement": {"required": "host = nowhere"}, "target": {"mode": "ALL"}}),

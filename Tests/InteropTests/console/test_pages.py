@@ -9,6 +9,7 @@ from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
 from nodes import ROOT, eventually
 from playwright.sync_api import expect
 from test_manual import build_manual
+from test_team_pages import TEAM_PAGES
 
 # The name of its screenshots, the address with the ids from `Datacenter.fill`, and what it says.
 PAGES = [
@@ -202,7 +203,7 @@ class Routes(unittest.TestCase):
         source = (ROOT / "Sources/4-Runtime/Console/Server/Routes.swift").read_text()
         routes = re.findall(r'\(\s*"([^"]*)",\s*\.\w+\(', source)
         self.assertIn("executions/*", routes)
-        paths = [entry[1].partition("?")[0][1:] for entry in PAGES + FORMS + DATA]
+        paths = [entry[1].partition("?")[0][1:] for entry in PAGES + FORMS + DATA + TEAM_PAGES]
         patterns = {route: route.replace("*", "(?!-(/|$))[^/]+") for route in routes}
         visited = {next(r for r in routes if re.fullmatch(patterns[r], path)) for path in paths}
         self.assertEqual([route for route in routes if route not in visited], [])

@@ -134,6 +134,13 @@ class SingleSignOn(ConsoleTest):
         self.press("Confirm")
         self.is_refused("already been used")
 
+        def sign_ins():
+            return site.get("/tokens", filter='principal = "user:company/00u7"')["tokens"]
+
+        before = len(sign_ins())
+        self.ctl("logout --endpoint", other.address, token="")
+        self.assertEqual(len(sign_ins()), before - 1)
+
     def test_person_is_found_by_address_and_locked_out(self):
         self.trust()
         who, address = "user:company/u3", "pat@example.org"
@@ -163,6 +170,63 @@ class SingleSignOn(ConsoleTest):
         self.assertIn("issued before", self.exchange(jwt)[0].message)
         later = self.provider.token(sub="u3", iat=int(time.time()) + 60)
         self.assertEqual(self.exchange(later)[0].status, 200)
+
+    def test_revoking_names_the_groups_that_still_give_a_role(self):
+        self.trust()
+        self.exchange(self.provider.token(sub="u6", email="stays@example.org"))
+        said = self.ctl("access revoke stays@example.org")
+        self.assertIn("group:company/ops", said)
+        self.assertIn("access lock", said)
+
+    def test_lock_out_shows_what_the_person_left_behind(self):
+        self.trust()
+        _, api = self.exchange(self.provider.token(sub="u7", email="left@example.org"))
+        self.site.post("/jobs", name="refund", command="true", approval={"by": "OPERATOR"})
+        api.ok("POST", "/schedules", {"job": "report", "name": "leap", "cron": "0 0 29 2 *"})
+        delayed = api.ok("POST", "/executions", {"job": "report", "delay": "86400s"})["execution"]
+        request = api.ok("POST", "/jobs/refund/execute", {})["id"]
+        said = self.ctl("access lock left@example.org")
+        for left in "report/leap", delayed, request:
+            self.assertIn(left, said)
+        self.assertIn("locked out", self.ctl("execution approvals"))
+
+        self.ctl("access lock never@example.org")
+        newcomer = self.provider.token(sub="u8", email="Never@example.org")
+        self.assertIn("locked out", self.exchange(newcomer)[0].message)
+        self.ctl("access unlock never@example.org")
+        self.assertEqual(self.exchange(newcomer)[0].status, 200)
+
+    def test_backdated_token_without_the_group_ends_the_earlier_sign_in(self):
+        self.trust()
+        issued = int(time.time()) - 300
+        earlier = self.provider.token(sub="entra", iat=issued)
+        answer, api = self.exchange(earlier)
+        self.assertEqual(answer.status, 200)
+        later = self.provider.token(sub="entra", iat=issued + 5, groups=["staff"])
+        self.assertEqual(self.exchange(later)[0].status, 403)
+        eventually("the sign-in ends", lambda: api.ask("GET", "/jobs").status == 401)
+        self.assertIn("issued before", self.exchange(earlier)[0].message)
+
+    def test_token_without_the_groups_claim_leaves_personal_tokens_alone(self):
+        self.trust()
+        now = int(time.time())
+        self.exchange(self.provider.token(sub="thin", iat=now - 60))
+        token = re.search(r"cl_\w+", self.ctl("access create-token user:company/thin"))[0]
+        answer, _ = self.exchange(self.provider.token(sub="thin", iat=now - 30, groups=None))
+        self.assertIn("groups", answer.message)
+        self.ctl("job list", token=token)
+        self.exchange(self.provider.token(sub="thin", iat=now, groups=[]))
+        self.ctl("job list", token=token, statuses=[77])
+
+    def test_admin_of_an_issuer_creates_tokens_only_for_workers(self):
+        self.trust()
+        self.ctl("access grant group:company/platform admin")
+        jwt = self.provider.token(sub="chief", groups=["platform"])
+        (self.site.directory / "jwt").write_text(jwt)
+        self.ctl("login --jwt-file jwt", token="")
+        self.assertRegex(self.ctl("worker join-command db7", token=""), r"cl_\w+")
+        for words in "grant mine admin -o name", "create-token admin":
+            self.assertNotIn("cl_", self.ctl(f"access {words}", token="", statuses=[77]))
 
     def test_groups_come_from_userinfo_and_two_tabs_sign_in(self):
         self.trust()

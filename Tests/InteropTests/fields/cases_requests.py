@@ -1,7 +1,7 @@
 """Deduplication and approval."""
 
 from .api import encoded
-from .cases import Acts, Guards, Same, method, values
+from .cases import Acts, Guards, Same, Tested, method, values
 
 PAYLOAD = encoded('{"vm": "a"}')
 LONG = {"deduplication.window": "3600s"}
@@ -41,6 +41,11 @@ JOB_REQUESTS = {
     **values("approval.by", Acts(then=twice), "OPERATOR ADMIN"),
     **values("approval.by", Guards(), "VIEWER PUBLISHER WORKER RUNNER BACKUP SYNCER APPROVER"),
     "approval.not_self": Acts(True, OPERATOR, twice),
+    "approval.approvers": Acts(["lead"], OPERATOR, twice),
+    "approval.not_editor": Tested(
+        "InteropTests/teams/test_self_service.py:"
+        "test_a_rule_names_its_approvers_and_excludes_the_last_editor"
+    ),
     "approval.expires_after": Acts("3600s", OPERATOR, twice),
 }
 

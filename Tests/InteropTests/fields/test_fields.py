@@ -26,6 +26,7 @@ from . import (  # noqa: F401, they add their cases
     cases_pools,
     cases_secrets,
     cases_silences,
+    cases_teams,
 )
 from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
