@@ -50,7 +50,8 @@ extension OmittedHosts {
         "away for longer than --seen-within; bring such a host back, or run 'clusterctl host forget'"
       case .sshHost:
         "reached over SSH, and not selected by name or label; use edition 2027, or set sshHosts"
-      default: "unable to run the job; check its queue, user, handler and settings"
+      default:
+        "unable to run the job; check its queue, user, handler and settings, and the worker's role"
       }
     return "\(noun) \(shown.joined(separator: ", "))\(more) \(verb) left out: \(cause)"
   }

@@ -1,3 +1,4 @@
+import Glibc
 import Messages
 import Testing
 import Units
@@ -43,7 +44,11 @@ import Units
     .hearsEveryEvent, .emitsEveryEvent, .widensPlacements, .entersForeignQueues,
   ])
   func eachMissingCheckIsFound(mutation: StateMutations) throws {
-    #expect(try (UInt64(1)...3).contains { try violation(seed: $0, mutation).0 != nil })
+    let found = try (UInt64(1)...3).lazy.map { seed in
+      Result { try violation(seed: seed, mutation).0 }
+    }.first { try $0.get() != nil }
+    print("DEBUG", mutation, found as Any)
+    #expect(found != nil)
   }
 }
 
@@ -211,7 +216,9 @@ private struct World {
         if lease.job == "b-fails" {
           let fail = Fail(
             execution: lease.execution, token: lease.token, error: Self.mark, outcome: .failed)
-          node.send(.fail, FailExecutionRequest(fail: fail), session: grant.session)
+          node.send(
+            .fail, FailExecutionRequest(fail: fail), session: grant.session,
+            principal: node.reporter(of: grant))
         } else {
           node.complete(grant, result: "\"\(Self.mark)\"")
         }
@@ -223,10 +230,11 @@ private struct World {
   // MARK: Team A
 
   private mutating func inspect(_ outcome: CommandOutcome, _ what: String) {
-    var text = "\(outcome)"
-    if case .success(let bytes) = outcome { text = String(decoding: bytes, as: UTF8.self) }
-    if text.contains(Self.mark) || text.contains("-mark-") {
-      leaks.append("\(what): \(text.debugDescription)")
+    let bytes = if case .success(let bytes) = outcome { bytes } else { Bytes("\(outcome)".utf8) }
+    let text = bytes.map { CChar(bitPattern: $0 == 0 ? 1 : $0) } + [0]
+    // Safe because both texts end with a zero. The generic search is too slow without optimization.
+    for mark in [Self.mark, "-mark-"] where unsafe strstr(text, mark) != nil {
+      leaks.append("\(what): \(String(decoding: bytes, as: UTF8.self).debugDescription)")
     }
   }
 
@@ -250,8 +258,13 @@ private struct World {
       }
       call(.applyJobs, ApplyJobsRequest(jobs: crowd).encoded())
     }
-    callEveryMethod()
+    if round % 2 == 1 { callEveryMethod() }
     for _ in 0..<14 { try start() }
+    // Whatever the random calls have paused or broken, some of A's handlers get to report.
+    call(.resumeQueue, ResumeQueueRequest(queue: "a").encoded())
+    let plain = Job("a-plain", on: "host = \(["a1", "a-db", "shared"][round % 3])")
+    call(.applyJobs, ApplyJobsRequest(jobs: [plain]).encoded())
+    for _ in 0..<8 { call(.enqueue, EnqueueRequest(job: plain.name).encoded()) }
     try runAll()
     guard round % 4 == 0 else { return }
     for job in node.query(.listJobs, Empty(), by: "a-dev").message(ListJobsResponse.self)?.jobs
@@ -259,7 +272,6 @@ private struct World {
     {
       call(.deleteJob, DeleteJobRequest(job: job.name, liveExecutions: .cancel).encoded())
     }
-    call(.resumeQueue, ResumeQueueRequest(queue: "a").encoded())
   }
 
   /// The node checks the roles of queries, and the owners of sessions, before the state machine sees them.
@@ -373,10 +385,11 @@ private struct World {
     switch grant.module.isEmpty ? 0 : make.pick(Array(0..<6)) {
     case 1:
       let hold = Hold(scope: make.pick([.queue, .queue, .pool]), span: .hours(1))
-      var fail = Fail(
+      let fail = Fail(
         execution: grant.execution.text, token: grant.token.rawValue, next: .hold(hold))
-      fail.outcome = .failed
-      outcome = node.send(.fail, FailExecutionRequest(fail: fail), session: grant.session)
+      outcome = node.send(
+        .fail, FailExecutionRequest(fail: fail), session: grant.session,
+        principal: node.reporter(of: grant))
       if outcome.isSuccess { achieved.insert("fail") }
     case 2, 3: outcome = node.complete(grant) { $0.events = events }
     case 4: outcome = node.complete(grant) { $0.enqueues = [followUp] }

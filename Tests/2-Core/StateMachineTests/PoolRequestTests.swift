@@ -104,7 +104,7 @@ import Units
     let release = ReleaseHoldRequest(hold: try #require(holds("tom").first).id)
     #expect(
       node.send(.releaseHold, release, principal: "vic").reason
-        == (scope == .pool ? .permissionDenied : .notFound))
+        == (scope == .pool || scope == .queue ? .permissionDenied : .notFound))
     #expect(node.send(.releaseHold, release, principal: scope == .pool ? "ann" : "tom").isSuccess)
     #expect(node.dispatch([session]).count == 1)
   }

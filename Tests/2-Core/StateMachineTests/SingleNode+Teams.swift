@@ -56,6 +56,11 @@ extension SingleNode {
     return outcome
   }
 
+  /// In a cluster with teams, each worker has its own principal.
+  func reporter(of grant: Grant) -> String {
+    machine.hasTeams ? machine.session(grant.session)?.principal ?? "ann" : "ann"
+  }
+
   func host(of grant: Grant) -> String { machine.liveExecution(grant.execution)?.workerHost ?? "" }
 }
 

@@ -175,14 +175,18 @@ struct SingleNode {
     var report = Complete(execution: grant.execution.text, token: grant.token.rawValue)
     report.result = Bytes(result.utf8)
     change(&report)
-    return send(.complete, CompleteExecutionRequest(complete: report), session: grant.session)
+    return send(
+      .complete, CompleteExecutionRequest(complete: report), session: grant.session,
+      principal: reporter(of: grant))
   }
 
   @discardableResult
   mutating func fail(_ grant: Grant, _ outcome: Attempt.Outcome = .failed) -> CommandOutcome {
     let report = Fail(
       execution: grant.execution.text, token: grant.token.rawValue, error: "no", outcome: outcome)
-    return send(.fail, FailExecutionRequest(fail: report), session: grant.session)
+    return send(
+      .fail, FailExecutionRequest(fail: report), session: grant.session,
+      principal: reporter(of: grant))
   }
 
   // MARK: Reading

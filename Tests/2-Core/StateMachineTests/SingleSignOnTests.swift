@@ -224,7 +224,7 @@ extension SingleNode {
     #expect(node.send(.createBinding, more, principal: user) == .refused(.signIn(.lastingToken)))
   }
 
-  @Test func lockOutEndsAllAccessUntilItIsUndone() throws {
+  @Test(arguments: [false, true]) func lockOutEndsAllAccessUntilItIsUndone(isRevoked: Bool) throws {
     var node = SingleNode.withIssuer()
     func addTwin(_ name: String) {
       node.send(
@@ -239,7 +239,7 @@ extension SingleNode {
     node.lock(user)
     #expect(["a", "p", "t"].compactMap(node.expiry).isEmpty && node.roles.isEmpty)
     addTwin("later")
-    node.send(.revokeToken, RevokeTokenRequest(principal: "user:twin/u1"))
+    if isRevoked { node.send(.revokeToken, RevokeTokenRequest(principal: "user:twin/u1")) }
     for issuer in ["company", "twin", "later"] {
       #expect(node.enter("c", "ops", as: "user:\(issuer)/u1") == .refused(.signIn(.lockedOut)))
     }
@@ -247,7 +247,7 @@ extension SingleNode {
     #expect(try node.reloaded().access.isLockedOut(user))
 
     node.lock(user, false)
-    #expect(node.roles == [.operator] && node.expiry("p") == nil)
+    #expect(node.roles == (isRevoked ? [] : [.operator]) && node.expiry("p") == nil)
     #expect(node.apply([old]) == [.refused(.signIn(.issuedBeforeRevocation))])
     #expect(node.enter("c", "ops").isSuccess)
     for name in ["nobody", "group:company/ops", "user:other/u1"] {

@@ -91,7 +91,9 @@ import Units
   }
 
   @Test mutating func workerCannotPoseAsAnotherTeamsHost() {
-    #expect(node.server("b1", by: "a-worker") == .none)
+    for host in ["b1", "b-db", "gate", "ops-db"] {
+      #expect(node.server(host, by: "a-worker") == .none, "\(host)")
+    }
     #expect(node.server("new", by: "a-worker") != .none)
   }
 
@@ -168,11 +170,39 @@ import Units
     #expect(check.isSuccess == (job.name == "fine"))
   }
 
+  @Test mutating func checkFailsForATeamWithoutASyncer() {
+    update(Team(name: "a"), "syncers")
+    node.grant("ci", .viewer)
+    let request = ApplyJobsRequest(jobs: [Job("fine")], owner: "team/a", validateOnly: true)
+    #expect(node.send(.applyJobs, request, principal: "ci").teamRule == .noSyncer)
+  }
+
   @Test mutating func approvalCannotBeEvadedByCreatingTheJobAgain() {
     create(Job("pay") { $0.approval = Approval(notSelf: true) })
     #expect(
       node.send(.deleteJob, DeleteJobRequest(job: "pay"), principal: "a-dev").reason
         == .permissionDenied)
+  }
+
+  @Test mutating func operatorCannotHaveTheSyncDeleteAJob() {
+    let job = Job("pay") { $0.approval = Approval(notSelf: true) }
+    create(job)
+    let request = ApplyJobsRequest(jobs: [job], owner: "team/a")
+    #expect(node.send(.applyJobs, request, principal: "a-dev").reason == .permissionDenied)
+    let record = RecordSyncRequest(team: "a", sync: Team.Sync())
+    #expect(node.send(.recordSync, record, principal: "a-dev").reason == .permissionDenied)
+  }
+
+  @Test mutating func channelOfOneTeamIsNotForAnother() throws {
+    let channel = NoticeChannel(name: "pager", url: "https://pager.invalid", modules: ["b"])
+    try node.must(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
+    for team in ["a", "b"] {
+      let job = Job(team + "-job") { $0.notify = NotifyPolicy(to: ["pager"]) }
+      #expect(create(job, by: "\(team)-dev").teamRule == (team == "a" ? .notGiven : nil))
+      let read = node.query(
+        .getNoticeChannel, GetNoticeChannelRequest(channel: "pager"), by: "\(team)-dev")
+      #expect(read.isSuccess == (team == "b"))
+    }
   }
 
   @Test(arguments: [
@@ -222,7 +252,7 @@ import Units
         })
     }
     _ = node.enqueue("first")
-    _ = try places()
+    #expect(try places() == ["a1"])
     let started = Set(node.startAll().map(\.jobName))
     let dropped = node.machine.jobs.order.map { node.machine.jobs[job: $0] }.filter {
       !node.machine.notificationState.watches[$0.id].misses.isEmpty

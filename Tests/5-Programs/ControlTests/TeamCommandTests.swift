@@ -123,7 +123,7 @@ import Units
     (state.decision, state.role) = (.waiting, .operator)
     (state.approvers, state.notEditor, state.editors) = (["group:c/leads"], true, ["bob"])
     #expect(
-      state.summary == "required from an operator among group:c/leads, except the last editor (bob)"
+      state.summary == "required from group:c/leads, except the last editor (bob)"
     )
   }
 }

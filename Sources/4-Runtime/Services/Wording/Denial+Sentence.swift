@@ -5,7 +5,34 @@ extension Denial {
   /// For example: `deleting a job requires the admin role, but night-shift may only manage jobs of
   /// module datacenter: ask an admin for access`.
   var sentence: String {
-    "\(rule.map(explanation) ?? requirement), but \(principal) \(abilities): ask an admin for access"
+    teamSyncProblem
+      ?? "\(rule.map(explanation) ?? requirement), but \(principal) \(abilities): ask an admin for access"
+  }
+
+  /// The team reads this, and can usually correct its file.
+  private var teamSyncProblem: String? {
+    let name = String(name.prefix(80))
+    if rule == .otherOwner, let team = TeamName.team(ofOwner: name) {
+      return """
+        \(principal) may not sync the files of team '\(team)': an admin can allow that with 'clusterctl team \
+        update \(team) --syncers \(principal)'
+        """
+    }
+    guard method == "ApplyJobs", role == .syncer, kind == .job, !name.isEmpty,
+      let team = rights.grants.first?.team, !team.isEmpty,
+      rights.grants.allSatisfy({ $0.team == team })
+    else { return nil }
+    return switch rule {
+    case .jobOutsideSet:
+      "the name '\(name)' is taken by a job outside the files of team '\(team)': choose another name"
+    case .stepOutsideSet:
+      """
+      team '\(team)' may not use job '\(name)': an admin can allow that with 'clusterctl team update \
+      \(team) --job \(name)'
+      """
+    case nil: "job '\(name)' must be in a module of team '\(team)': remove its key 'module'"
+    default: nil
+    }
   }
 
   private var requirement: String {
@@ -107,7 +134,7 @@ extension Denial {
     case "AcknowledgeIncident": "acknowledging this incident"
     case "CreateSilence", "DeleteSilence": "managing this silence"
     case "SaveSnapshot": "taking a backup"
-    case "RecordSync": "recording a team's sync"
+    case "RecordSync": "recording a sync in the place of a team's syncer"
     case "CreateTeam", "UpdateTeam", "DeleteTeam": "managing teams"
     case "AssignHost": "giving a host to teams"
     case "PublishEvents": "publishing events"

@@ -42,7 +42,7 @@ extension Refusal {
     case .externalPrincipal:
       """
       invalid principal \(quoted(name)): use group:ISSUER/GROUP or user:ISSUER/SUBJECT, with at most \
-      216 bytes after the slash
+      216 bytes after the slash; 'clusterctl access issuer list' shows the issuers
       """
     case .secret:
       """

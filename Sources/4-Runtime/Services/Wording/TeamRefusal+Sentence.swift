@@ -5,6 +5,8 @@ extension TeamRefusal {
     switch rule {
     case .notGiven where effect.kind == .owner, .ownedByTeam where effect.kind == .owner:
       "\(effect.inWords) is only for the jobs of that team: remove the job's module, or use another owner"
+    case .notGiven where effect.kind == .channel:
+      "\(effect.inWords) is subscribed only to the modules of other teams: notify another recipient"
     case .notGiven:
       """
       team '\(subject)' may not use \(effect.inWords): an admin can allow that with 'clusterctl team \
@@ -31,6 +33,11 @@ extension TeamRefusal {
       "team '\(subject)' needs access control: delete all teams before you turn it off"
     case .hasJobs:
       "the team still has job '\(subject)': delete its jobs and their manifests first"
+    case .noSyncer:
+      """
+      team '\(subject)' has no syncer, so its files cannot be synced: an admin can add one with \
+      'clusterctl team update \(subject) --syncers git-sync'
+      """
     case .foreignHost:
       """
       this worker belongs to team '\(subject)', but \(effect.inWords) is not that team's own: correct the \
@@ -50,7 +57,7 @@ extension TeamRefusal {
     case .job: "--job \(name)"
     case .listening: "--listen \(name)"
     case .emitting: "--emit \(name)"
-    case .owner: ""
+    case .owner, .channel: ""
     }
   }
 }

@@ -171,7 +171,7 @@ struct ExecutionRefuse: ClusterCommand {
 extension ApprovalState {
   fileprivate var approver: String {
     var text = (notSelf && !requesters.isEmpty ? "another " : "an ") + ChoiceText.name(role)
-    if !approvers.isEmpty { text += " among " + approvers.map(People.name).joined(separator: ", ") }
+    if !approvers.isEmpty { text = approvers.map(People.name).joined(separator: " or ") }
     guard notEditor else { return text }
     let names = editors.map(People.name).joined(separator: ", ")
     return text + ", except the last editor" + (names.isEmpty ? "" : " (\(names))")

@@ -75,13 +75,18 @@ extension StateMachine {
     guard access.isOn else { return nil }
     let invocation = Invocation(kind: command.header.kind, item: .init(command))
     do throws(Refusal) {
-      _ = try authorize(invocation)
+      _ = try authorize(withTeamDefaults(invocation))
       guard invocation.kind == .complete else { return nil }
       let request: CompleteExecutionRequest = try invocation.request()
       let followUps = (request.complete?.enqueues ?? []).flatMap(\.withDescendants).map {
         FollowUp(job: $0.job, payload: [], contentType: "", dedupKey: "")
       }
-      try checkJobs(of: followUps, invocation)
+      let execution = RecordID(text: request.complete?.execution ?? "") ?? .none
+      if let module = teamModule(ofLive: execution) {
+        try check(followUps.map { JobEffect(.job, $0.job) }, in: module)
+      } else {
+        try checkJobs(of: followUps, invocation)
+      }
       _ = try sessionID(invocation, request.session)
       return nil
     } catch {

@@ -152,6 +152,10 @@ extension Rendering {
         return "module '\(kind.module)' has an admin-only secret: start a worker whose role is "
           + "limited to that module and permits this job"
       }
+      if let team = machine.access.rights(of: first.principal).onlyTeams(as: [.worker])?.first {
+        return "a matching worker runs only the jobs of its own team"
+          + (machine.isClustersOwn(kind.module) ? ": put the job into module '\(team)'" : "")
+      }
       return "worker '\(first.name)' could run this execution, "
         + "but its principal '\(first.principal)' has no binding that permits it"
     }

@@ -108,7 +108,8 @@ extension StateMachine {
   func getHost(_ request: GetHostRequest, _ visibility: Visibility) -> QueryStep {
     let name = request.host
     let entry = HostEntry(
-      name: name, listing: hosts[name]?.listing, sessions: sessions(onHost: name))
+      name: name, listing: hosts[name]?.listing,
+      sessions: sessions(onHost: name).filter { shows(sessions[$0], to: visibility) })
     guard shows(host: name, to: visibility),
       entry.listing != nil || !entry.sessions.isEmpty || hosts.maintenance[name] != nil
         || hosts.added[name] != nil
@@ -151,7 +152,11 @@ extension StateMachine {
         "name", .init("state", .oneOf(["ONLINE", "AWAY"])), .init("away_time", .time),
         .init("maintenance", .flag), "labels.",
       ])
-    let entries = hostEntries().filter { shows(host: $1.name, to: visibility) }
+    let entries = hostEntries().filter { shows(host: $1.name, to: visibility) }.mapValues { entry in
+      var entry = entry
+      entry.sessions.removeAll { !shows(sessions[$0], to: visibility) }
+      return entry
+    }
     let away = entries.values.count { !isOnline($0) }
     var rest = entries.values.sorted { $0.name.utf8.lexicographicallyPrecedes($1.name.utf8) }[...]
     if page.after != 0 {

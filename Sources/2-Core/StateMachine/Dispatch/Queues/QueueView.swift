@@ -22,7 +22,8 @@ extension Rendering {
     queue.delayed = UInt64(max(0, state.delayed))
     queue.workers = UInt32(
       clamping: machine.sessions.sessions.count {
-        $0.queues.isEmpty || $0.queues.contains(state.name)
+        ($0.queues.isEmpty || $0.queues.contains(state.name))
+          && machine.mayServe($0, teamOf: state.name)
       })
     return queue
   }

@@ -17,8 +17,7 @@ extension StateMachine {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)
       }
-      let command =
-        hasTeams && command.kind.hasTeamDefaults ? try withTeamDefaults(command) : command
+      let command = try withTeamDefaults(command)
       var audit = try authorize(command)
       if hasTeams, !command.kind.has(.floods) { try checkDefinitions(in: command) }
       // The command may remove the caller's own issuer. A sign-in brings a newer name.

@@ -61,6 +61,8 @@ public struct AccessTable: Sendable {
     return quota
   }
 
+  var hasDelegations: Bool { !delegations.isEmpty }
+
   /// Whether a module has operators or syncers of its own.
   func isDelegated(_ module: String) -> Bool { delegations[module] != nil }
 

@@ -40,6 +40,21 @@ public struct Denial: Hashable, Sendable {
 extension StateMachine {
   /// Checks permission, and returns the audit event to record if the command changes anything.
   func authorize(_ command: Invocation) throws(Refusal) -> AuditRecord? {
+    do {
+      return try checkRights(for: command)
+    } catch {
+      // A request may refer to a record by its ID, and must not learn the name of another team's.
+      guard hasTeams, case .denied(var denial) = error, [.job, .secret].contains(denial.kind),
+        !denial.name.isEmpty, case let body = command.item.body,
+        !body.indices.contains(where: { body[$0...].starts(with: denial.name.utf8) }),
+        denial.kind == .secret || !denial.rights.has(.viewer, over: target(ofJob: denial.name))
+      else { throw error }
+      denial.name = "…"
+      throw .denied(denial)
+    }
+  }
+
+  private func checkRights(for command: Invocation) throws(Refusal) -> AuditRecord? {
     // Commands that nodes propose on their own have no principal.
     guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
     let principal = command.principal

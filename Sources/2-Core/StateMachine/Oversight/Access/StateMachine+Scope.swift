@@ -259,6 +259,8 @@ extension StateMachine {
       var item = Item(kind: .team, name: name, target: AccessTarget(team: name))
       if access.rights(of: command.principal).has(.syncer, over: item.target) {
         item.role = .syncer
+      } else if !access.members(of: name, as: .syncer).isEmpty {
+        item.role = .admin
       }
       return CommandScope([item], subject: nil)
     case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)

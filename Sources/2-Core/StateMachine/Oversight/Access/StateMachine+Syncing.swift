@@ -32,6 +32,9 @@ extension StateMachine {
       }
     }
     if let first { throw first }
+    if let team = TeamName.team(ofOwner: request.owner), access.teams.all[team] != nil {
+      throw .team(TeamRefusal(.noSyncer, team))
+    }
   }
 
   /// Returns whether the syncer role permits an apply. If not, the principal's other roles decide, and
@@ -75,13 +78,15 @@ extension StateMachine {
     ofSync request: ApplyJobsRequest, _ command: Invocation, _ scope: CommandScope
   ) throws(Refusal) -> Denial? {
     let rights = access.rights(of: command.principal)
-    func deny(_ rule: Denial.Rule?, _ kind: Refusal.ResourceKind, _ name: String) -> Denial {
-      Denial(
-        command.principal, rights, method: "ApplyJobs", needs: .syncer, for: kind, named: name,
-        rule: rule)
-    }
     let own = AccessRights(
       grants: rights.grants.filter { $0.role == .syncer && $0.owner == request.owner })
+    // One principal syncs the directories of many teams, which must not borrow each other's rights.
+    let usable = own.onlyTeams(as: [.syncer]) != nil ? own : rights
+    func deny(_ rule: Denial.Rule?, _ kind: Refusal.ResourceKind, _ name: String) -> Denial {
+      Denial(
+        command.principal, usable, method: "ApplyJobs", needs: .syncer, for: kind, named: name,
+        rule: rule)
+    }
     guard own.isSyncer else { return deny(.otherOwner, .settings, request.owner) }
     for job in request.jobs.prefix(StateMachine.maxJobs)
     where jobs.slot(named: job.name) != nil && !syncs(own, job: job.name) {
@@ -99,8 +104,6 @@ extension StateMachine {
       let lacksModule = item.kind == .job && own.has(.syncer, over: item.target)
       return deny(lacksModule ? .moduleNotGranted : nil, item.kind, item.name)
     }
-    // One principal syncs the directories of many teams, which must not borrow each other's rights.
-    let usable = own.onlyTeams(as: [.syncer]) != nil ? own : rights
     let step = try flowScope(of: command, beside: scope).items.first {
       !syncs(usable, job: $0.name) && !usable.has(.operator, over: $0.target)
     }
@@ -115,13 +118,12 @@ extension StateMachine {
     return request.jobs.prefix(StateMachine.maxJobs).compactMap { job in
       let known = jobs.slot(named: job.name).map { jobs[job: $0].owner }
       guard let owner = known ?? (version.follows(.teams) ? "" : nil), owner != request.owner,
-        case let sets = synced.intersection([owner, request.owner]), !sets.isEmpty
+        !synced.isDisjoint(with: [owner, request.owner])
       else { return nil }
       return CommandScope.Item(
         kind: .job, name: job.name,
         target: known == nil ? defining(job)[0].target : target(ofJob: job.name),
-        isLookedUp: known != nil, role: .admin, rule: .ownerChange,
-        isOpenToTeam: sets.allSatisfy { TeamName.team(ofOwner: $0) != nil })
+        isLookedUp: known != nil, role: .admin, rule: .ownerChange)
     }
   }
 }

@@ -3,7 +3,10 @@ import Units
 
 extension StateMachine {
   func getNoticeChannel(_ request: GetNoticeChannelRequest, _ principal: String?) -> QueryStep {
-    guard let index = notificationState.channels.index(nameOrID: request.channel) else {
+    guard let index = notificationState.channels.index(nameOrID: request.channel),
+      visibility(for: principal).shows(
+        ownedBy: teams(of: notificationState.channels[index].message))
+    else {
       return .refused(.notFound(.noticeChannel, name: request.channel))
     }
     var channel = view(of: notificationState.channels[index].message, for: principal)
@@ -18,8 +21,10 @@ extension StateMachine {
   {
     let page = try Page(
       of: "channels", request.pageSize, request.pageToken, "", "create_time", fields: [])
+    let visibility = visibility(for: principal)
     let found = page.select(
-      notificationState.channels.all, key: { $0.id.rawValue },
+      notificationState.channels.all.filter { visibility.shows(ownedBy: teams(of: $0.message)) },
+      key: { $0.id.rawValue },
       { view(of: $0.message, for: principal) },
       { _, _ in .none })
     return .answer(

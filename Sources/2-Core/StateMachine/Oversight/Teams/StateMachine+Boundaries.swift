@@ -18,6 +18,9 @@ extension StateMachine {
     case .owner:
       let team = TeamName.team(ofOwner: effect.name)
       return team == nil || team == access.teams.owner(of: module)
+    case .channel:
+      let owners = notificationState.channel(named: effect.name).map(teams(of:)) ?? []
+      return owners.isEmpty || isClustersOwn(module) || owners.contains(TeamName.owning(module))
     case .job:
       // The name of a missing job is checked again when a run needs the job.
       guard let slot = jobs.slot(nameOrID: effect.name) else { return true }
@@ -48,6 +51,12 @@ extension StateMachine {
       || effect.kind == .queue && mutations.contains(.entersForeignQueues)
   }
 
+  /// A channel belongs to teams if it is subscribed to their modules, and to nothing else.
+  func teams(of channel: NoticeChannel) -> [String] {
+    let owners = channel.modules.compactMap(access.teams.owner(of:))
+    return owners.count == channel.modules.count && !channel.allJobs ? owners : []
+  }
+
   /// Whether only the cluster's operators decide what the module's jobs do.
   func isClustersOwn(_ module: String) -> Bool {
     access.teams.owner(of: module) == nil && !access.isDelegated(module)
@@ -55,6 +64,12 @@ extension StateMachine {
 
   func module(ofJob slot: Int32) -> String {
     jobs[version: jobs[job: slot].current].definition.module
+  }
+
+  /// Returns the module of an unfinished execution, if it belongs to a team.
+  func teamModule(ofLive id: RecordID) -> String? {
+    let module = job(ofLive: id).map { jobs.directory.target(of: $0).module }
+    return module.flatMap { access.teams.owner(of: $0) == nil ? nil : $0 }
   }
 
   // MARK: Hosts
@@ -89,14 +104,25 @@ extension StateMachine {
       || handlers.contains { $0.utf8.starts(with: "\(module)/".utf8) }
   }
 
-  /// Rejects a team's worker that claims to be a host of other teams. Its boots would end their reboot
-  /// steps, and would make their boot jobs run again.
+  /// Rejects a team's worker that claims to be a host that others use. It would replace their SSH
+  /// connection, and its boots would end their reboot steps and make their boot jobs run again.
   func checkHost(of session: SessionState) throws(Refusal) {
-    guard let owners = access.teams.hosts[session.hostLabel],
-      let teams = access.rights(of: session.principal).onlyTeams(as: [.worker]),
+    guard hasTeams, let teams = access.rights(of: session.principal).onlyTeams(as: [.worker]) else {
+      return
+    }
+    let (name, owners) = (session.hostLabel, access.teams.hosts[session.hostLabel] ?? HostOwners())
+    if teams.contains(where: owners.teams.contains) { return }
+    // The process of a library may run on any machine that no other team owns.
+    let isMachine =
+      !session.capabilities.bootId.isEmpty || session.hasNamedHost || hosts.added[name] != nil
+    let isUsed =
       owners.shared
-        ? !session.capabilities.bootId.isEmpty : !teams.contains(where: owners.teams.contains)
-    else { return }
+      || workers(onHost: name).contains {
+        (!$0.capabilities.bootId.isEmpty || $0.hasNamedHost)
+          && access.rights(of: $0.principal).onlyTeams(as: [.worker]) != teams
+          && access.rights(of: $0.principal) != .nothing
+      } || hosts.added[name] != nil
+    guard !owners.teams.isEmpty || isMachine && isUsed else { return }
     throw .team(TeamRefusal(.foreignHost, teams[0], JobEffect(.host, session.hostLabel)))
   }
 

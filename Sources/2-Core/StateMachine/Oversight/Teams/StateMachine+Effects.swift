@@ -11,6 +11,7 @@ extension StateMachine {
     let queues = [job.queue.isEmpty ? JobDefinition().queue : job.queue] + queues
     var effects = queues.filter { !$0.isEmpty }.map { JobEffect(.queue, $0) }
     effects += job.pools.map { JobEffect(.pool, $0.pool) }
+    effects += (job.notify?.to ?? []).map { JobEffect(.channel, $0) }
     effects += job.steps.filter(\.runsJob).map { JobEffect(.job, $0.jobName) }
     effects += selectors.flatMap { hostEffects(of: try? LabelSelector($0, "")) }
     return effects + (job.event.isEmpty ? [] : [JobEffect(.listening, job.event)])
@@ -217,9 +218,13 @@ extension StateMachine {
   /// Returns the rights with which an event's values were chosen. Those of an emitted event come from the
   /// code of its job, unless that code is in a library's worker.
   func rights(ofSenderOf event: EventRecord) -> AccessRights {
-    guard version.follows(.teams), event.principal.isEmpty,
-      let slot = jobs.slot(named: event.source)
-    else { return access.rights(of: event.principal) }
+    guard version.follows(.teams), event.principal.isEmpty else {
+      return access.rights(of: event.principal)
+    }
+    // Any job can choose a source that is not the name of a job.
+    guard let slot = jobs.slot(named: event.source) else {
+      return access.isOn && (hasTeams || access.hasDelegations) ? .nothing : access.rights(of: "")
+    }
     let job = jobs[version: jobs[job: slot].current].definition
     return job.module.isEmpty && !job.handler.isEmpty ? .nothing : rights(ofHandlersOf: job.module)
   }

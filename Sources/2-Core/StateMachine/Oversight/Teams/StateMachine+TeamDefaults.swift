@@ -4,8 +4,13 @@ import Units
 /// Completes requests with what is obvious inside a team, before their permissions are checked: a job
 /// belongs to the team's module and queue, a secret to its module, and a prune to its own jobs.
 extension StateMachine {
-  @inline(never)
+  @inline(__always)
   func withTeamDefaults(_ command: Invocation) throws(Refusal) -> Invocation {
+    hasTeams && command.kind.hasTeamDefaults ? try addingTeamDefaults(to: command) : command
+  }
+
+  @inline(never)
+  private func addingTeamDefaults(to command: Invocation) throws(Refusal) -> Invocation {
     var completed = command
     func edit<Request: WireMessage>(_ change: (inout Request) -> Void) throws(Refusal) {
       var request: Request = try command.request()
@@ -14,16 +19,25 @@ extension StateMachine {
     }
     var own: [String]? { access.rights(of: command.principal).onlyTeams(as: [.operator, .syncer]) }
     var onlyTeam: String? { own.flatMap { $0.count == 1 ? $0[0] : nil } }
+    /// A member of one team may have further roles, and then defines the jobs that they cover as before.
+    func usualTeam(of job: Job) -> String? {
+      let rights = access.rights(of: command.principal)
+      let teams = Set(rights.grants.filter { $0.role == .operator }.map(\.team)).subtracting([""])
+      let target = AccessTarget(
+        queue: job.queue.isEmpty ? JobDefinition().queue : job.queue, name: job.name)
+      let isOnlyWay = teams.count == 1 && !rights.isSyncer && !rights.has(.operator, over: target)
+      return onlyTeam ?? (isOnlyWay ? teams.first : nil)
+    }
     switch command.kind {
     case .createJob:
       try edit { (request: inout CreateJobRequest) in
-        request.job = request.job.map { placed($0, in: onlyTeam) }
+        request.job = request.job.map { placed($0, in: usualTeam(of: $0)) }
       }
     case .updateJob:
       try edit { (request: inout UpdateJobRequest) in
         let mask = request.updateMask
         guard mask.isEmpty || mask.contains("module") || mask.contains("queue"),
-          let job = merged(request), case let new = placed(job, in: onlyTeam), new != job
+          let job = merged(request), case let new = placed(job, in: usualTeam(of: job)), new != job
         else { return }
         (request.job.orEmpty.module, request.job.orEmpty.queue) = (new.module, new.queue)
         if !mask.isEmpty {
@@ -33,8 +47,7 @@ extension StateMachine {
     case .applyJobs:
       try edit { (request: inout ApplyJobsRequest) in
         let team = TeamName.team(ofOwner: request.owner).flatMap { access.teams.all[$0]?.name }
-        let usual = team ?? onlyTeam
-        request.jobs = request.jobs.map { placed($0, in: usual) }
+        request.jobs = request.jobs.map { placed($0, in: team ?? usualTeam(of: $0)) }
         // Two teams may choose the same owner, and neither may disturb the other's prune.
         guard let teams = team.map({ [$0] }) ?? own, request.prune else { return }
         request.pruneOnly = prunedJobs(request).filter {

@@ -87,6 +87,7 @@ extension JobEffect {
       case .listening: "incoming event"
       case .emitting: "outgoing event"
       case .owner: "owner"
+      case .channel: "channel"
       }
     return "\(noun) '\(name)'"
   }
@@ -128,6 +129,29 @@ extension Rendering {
         "the team can pause queue '\(other.queue)', which job '\(other.name)' uses too")
     }
     return warnings
+  }
+
+  /// A host's owners do not change the role of its worker.
+  static func warnings(
+    aboutWorkersOn hosts: [String], after table: AccessTable, in machine: StateMachine
+  )
+    -> [String]
+  {
+    hosts.compactMap { host in
+      let owners = table.teams.hosts[host] ?? HostOwners()
+      for worker in machine.workers(onHost: host) {
+        guard let teams = table.rights(of: worker.principal).onlyTeams(as: [.worker]),
+          owners.shared || owners.teams != teams
+        else { continue }
+        let remedy =
+          owners.isEmpty
+          ? "still runs that team's jobs: to end that, run 'clusterctl access revoke \(worker.principal)'"
+          : "runs no jobs of other teams: to change that, run 'clusterctl access grant \(worker.principal) "
+            + "worker --team TEAM' for each"
+        return "the worker on '\(host)' has a role for team '\(teams[0])', so it \(remedy)"
+      }
+      return nil
+    }
   }
 
   static func warnings(aboutGiving host: String, to owners: HostOwners, in machine: StateMachine)

@@ -111,7 +111,9 @@ extension StateMachine {
     }
     if !request.validateOnly { try commit(change, &output) }
     return answer(output) {
-      response(about: team.name, after: change, Rendering.warnings(about: losses))
+      let moved = Set(old.hosts).symmetricDifference(team.hosts).sorted()
+      let others = Rendering.warnings(aboutWorkersOn: moved, after: change.table, in: self)
+      return response(about: team.name, after: change, Rendering.warnings(about: losses) + others)
     }
   }
 
@@ -174,7 +176,9 @@ extension StateMachine {
     var change = AccessChange(access)
     change.set(HostOwners(teams: Set(owners.teams).sorted(), shared: owners.shared), ofHost: host)
     try checkOwners(of: [host], "host", after: change)
-    let warnings = Rendering.warnings(about: losses(after: change))
+    let warnings =
+      Rendering.warnings(about: losses(after: change))
+      + Rendering.warnings(aboutWorkersOn: [host], after: change.table, in: self)
     return (change, warnings + Rendering.warnings(aboutGiving: host, to: owners, in: self))
   }
 

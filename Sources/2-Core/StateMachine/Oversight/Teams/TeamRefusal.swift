@@ -14,6 +14,8 @@ public struct JobEffect: Hashable, Sendable {
     case emitting = 7
     /// Belonging to an owner's set of jobs.
     case owner = 8
+    /// Sending notifications to a channel.
+    case channel = 9
   }
 
   public let kind: Kind
@@ -32,7 +34,7 @@ extension JobEffect.Kind {
     case .job: \.jobs
     case .listening: \.listens
     case .emitting: \.emits
-    case .host, .owner: nil
+    case .host, .owner, .channel: nil
     }
   }
 }
@@ -55,6 +57,8 @@ public struct TeamRefusal: Hashable, Sendable {
     case hasJobs = 7
     /// A worker of the team `subject` claims to be on a host that other teams use.
     case foreignHost = 8
+    /// The files of the team `subject` are checked, but nobody may sync them.
+    case noSyncer = 9
   }
 
   public let rule: Rule
@@ -82,7 +86,8 @@ public struct TeamRefusal: Hashable, Sendable {
     switch rule {
     case .notGiven, .ownedByTeam, .foreignHost: (.permissionDenied, .permissionDenied)
     case .badName: (.invalidArgument, .nameInvalid)
-    case .inUse, .accessOff, .accessNeeded, .hasJobs: (.failedPrecondition, .fieldInvalid)
+    case .inUse, .accessOff, .accessNeeded, .hasJobs, .noSyncer:
+      (.failedPrecondition, .fieldInvalid)
     }
   }
 }

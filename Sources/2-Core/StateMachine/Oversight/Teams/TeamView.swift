@@ -113,13 +113,20 @@ extension StateMachine {
     }
   }
 
+  /// Whether a worker may run the jobs of the team that owns a queue, if any team does.
+  func mayServe(_ worker: SessionState, teamOf queue: String) -> Bool {
+    guard let team = access.teams.owner(of: queue) else { return true }
+    return permits(hostOf: worker, in: team)
+      && access.rights(of: worker.principal).onlyTeams(as: [.worker])?.contains(team) != false
+  }
+
   // MARK: Visibility
 
   func shows(_ worker: SessionState, to visibility: Visibility) -> Bool {
     guard hasTeams, visibility.isLimited else { return true }
     return visibility.shows(
-      ownedBy: access.teams.hosts[worker.hostLabel]?.teams
-        ?? access.rights(of: worker.principal).onlyTeams(as: [.worker]) ?? [])
+      ownedBy: access.rights(of: worker.principal).onlyTeams(as: [.worker])
+        ?? access.teams.hosts[worker.hostLabel]?.teams ?? [])
   }
 
   public func shows(session id: RecordID, to visibility: Visibility?) -> Bool {

@@ -32,6 +32,12 @@ extension Rendering {
       execution.workerLostTime = machine.session(live.session)?.silentSince
     } else {
       execution.waiting = waiting(machine, slot)
+      if let state = execution.approval, state.approvers.isEmpty, state.role != .admin,
+        let team = machine.teamWithApprovers(of: slot)
+      {
+        execution.approval?.approvers = machine.access.members(of: team, as: .approver).map(
+          \.principal)
+      }
     }
     return execution
   }

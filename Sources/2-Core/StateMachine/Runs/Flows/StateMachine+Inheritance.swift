@@ -194,6 +194,9 @@ extension StateMachine {
   /// and keys and approvers see them.
   func addValues(toParametersOf new: inout NewExecution) -> StepProblem? {
     guard let part = new.options.flow, let slot = new.version else { return nil }
+    if let name = deniedProperty(in: new.payload, of: part, slot) {
+      return StepProblem(FlowReason.stepNotPermitted, [name])
+    }
     let (own, inputs) = (parameters(ofVersion: slot), inputNames(of: part))
     guard own != nil || !inputs.isEmpty, own.map({ $0.values(in: new.payload) != nil }) != false,
       var root = JobParameters.members(of: new.payload)
@@ -244,6 +247,23 @@ extension StateMachine {
     if values != given { new.payload = Bytes(JSON.object(root).encoded.utf8) }
     // Each item is checked later, and may have its own value.
     return part.fanOut == nil ? problem : nil
+  }
+
+  /// A step may receive the whole event, and so the values of a schema's other properties too.
+  private func deniedProperty(in payload: Bytes, of part: FlowOptions, _ slot: Int32) -> String? {
+    guard access.isOn, version.follows(.teams), !part.isCommandStep,
+      case let job = jobs[version: slot].definition.message, !job.payloadSchema.isEmpty,
+      let root = JobParameters.members(of: payload), JobParameters.isEvent(root),
+      let given = root.value(named: "payload")?.objectMembers,
+      let schema = try? JSON(parsing: job.payloadSchema),
+      let properties = schema.resolvingReference(in: schema)["properties"]?.objectMembers
+    else { return nil }
+    let handled = parameters(ofVersion: slot)?.names ?? []
+    return offers(to: part, job: job.name, readsRun: true).first {
+      $0.denial == FlowReason.stepNotPermitted && !handled.contains($0.name)
+        && properties.value(named: $0.name) != nil && given.value(named: $0.name) != nil
+        && !isDeclared($0, by: part)
+    }?.name
   }
 
   /// Returns the names of the inputs of a step, or of the step to which an item belongs.

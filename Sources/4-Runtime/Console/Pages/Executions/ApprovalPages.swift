@@ -43,7 +43,14 @@ enum ApprovalPages {
     let isOwn = approval.notSelf && approval.requesters.contains(context.identity.principal)
     let role: Access.Role = approval.role == .admin ? .admin : .approver
     let approve = own.button("Approve…", link / "approve", for: role, isMain: true)
-    return "\(if: !isOwn, approve) \(own.button("Reject…", link / "refuse", for: role))"
+    let names = [context.identity.principal] + context.identity.bindings.map(\.principal)
+    // A rule may omit the issuer of a group.
+    let isNamed = approval.approvers.contains { named in
+      names.contains { $0 == named || $0.hasSuffix("/" + named.trimmingPrefix("group:")) }
+    }
+    let mayApprove = approval.approvers.isEmpty || isNamed || context.identity.role == .admin
+    return
+      "\(if: !isOwn && mayApprove, approve) \(own.button("Reject…", link / "refuse", for: role))"
   }
 
   static func approve(_ context: RequestContext) async throws -> Form {

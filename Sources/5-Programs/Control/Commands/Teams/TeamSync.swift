@@ -96,8 +96,8 @@ struct TeamSync: ClusterCommand {
         let _: Empty = try await cluster.write(
           Methods.AccessService.recordSync,
           RecordSyncRequest(team: team.name, sync: Self.result(failure, commit: commit)))
-      } catch let problem as Problem where failure != nil {
-        Terminal.warn(["cannot record the error of team '\(team.name)': \(problem.message)"])
+      } catch let problem as Problem {
+        Terminal.warn(["cannot record the result for team '\(team.name)': \(problem.message)"])
       }
     }
     if let failure { throw failure }
