@@ -64,7 +64,7 @@ NEEDED = {
     "ReportProgressRequest": {"progress": ...},
     "ResolveSecretsRequest": {"names": ...},
 }
-WAITING = {"AwaitExecution", "WaitOperation"}
+WAITING = {"AwaitExecution", "WaitOperation", "Fetch", "LeaseExecutions"}
 
 
 def is_write(method):

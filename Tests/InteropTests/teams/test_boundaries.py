@@ -53,6 +53,7 @@ class Hosts(Case):
         admin.deploy("legacy")
         admin("access grant old-hand operator --module legacy")
         self.assertIn("homeless", self.findings())
+        self.assertIn("legacy", self.findings())
         self.assertNotRegex(self.findings(), rf"\b{host}\b")
 
         admin(f"host update {host} --shared")
@@ -61,7 +62,6 @@ class Hosts(Case):
         self.assertEqual(hal.get("team get homeless")["reach"]["sharedHosts"], [host])
         self.assertRegex(self.findings(), rf"\b{host}\b")
         self.assertNotIn("homeless", self.findings())
-        self.assertIn("legacy", self.findings())
 
         admin("team delete homeless --yes", status=INVALID)
         hal("job delete wander --yes")

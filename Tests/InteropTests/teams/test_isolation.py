@@ -17,7 +17,7 @@ from samples import SAMPLE, one_in
 from stranger import PAST, Stranger, is_write, serialized
 from walk import ROUTES, Walk, route_of
 
-SEED = int(os.environ.get("CARILLON_SEED", SAMPLE or 0))
+SEED = int(os.environ.get("CARILLON_SEED", 0))
 # How many pages of each kind a crawl opens.
 EACH = 4 if SAMPLE is None else 1
 NAMES = "team job flow failing gated listener slow host pool secret event consumer schedule".split()
