@@ -44,11 +44,7 @@ import Units
     .hearsEveryEvent, .emitsEveryEvent, .widensPlacements, .entersForeignQueues,
   ])
   func eachMissingCheckIsFound(mutation: StateMutations) throws {
-    let found = try (UInt64(1)...3).lazy.map { seed in
-      Result { try violation(seed: seed, mutation).0 }
-    }.first { try $0.get() != nil }
-    print("DEBUG", mutation, found as Any)
-    #expect(found != nil)
+    #expect(try (UInt64(1)...3).contains { try violation(seed: $0, mutation).0 != nil })
   }
 }
 
@@ -261,6 +257,7 @@ private struct World {
     if round % 2 == 1 { callEveryMethod() }
     for _ in 0..<14 { try start() }
     // Whatever the random calls have paused or broken, some of A's handlers get to report.
+    call(.enableModule, EnableModuleRequest(module: "a").encoded())
     call(.resumeQueue, ResumeQueueRequest(queue: "a").encoded())
     let plain = Job("a-plain", on: "host = \(["a1", "a-db", "shared"][round % 3])")
     call(.applyJobs, ApplyJobsRequest(jobs: [plain]).encoded())
