@@ -146,6 +146,20 @@ import Units
     #expect(made.message(Secret.self)?.modules == (isAllowed ? ["a"] : nil))
   }
 
+  @Test mutating func idOfItsOwnPoolIsNotANameThatATeamMayTake() throws {
+    let own = CreatePoolRequest(pool: Pool(name: "a.slots", units: 1))
+    let id = try #require(node.send(.createPool, own, principal: "a-dev").message(Pool.self)?.id)
+    let other = CreatePoolRequest(pool: Pool(name: id, units: 1))
+    #expect(node.send(.createPool, other, principal: "a-dev").failure?.code == .permissionDenied)
+  }
+
+  @Test func teamCannotPreviewACommandOnTheHostsOfOthers() {
+    var command = RunCommandRequest()
+    (command.command, command.user) = ("true", "nobody")
+    let answer = node.query(.previewRun, PreviewRunRequest(command: command), by: "a-dev")
+    #expect(answer.failure?.code == .permissionDenied)
+  }
+
   @Test mutating func pruneDeletesOnlyTheTeamsJobs() throws {
     for team in ["a", "b"] {
       let request = ApplyJobsRequest(jobs: [Job("\(team)-old")], owner: "files")

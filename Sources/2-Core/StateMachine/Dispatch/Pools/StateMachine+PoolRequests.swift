@@ -106,9 +106,9 @@ extension StateMachine {
   }
 
   /// Returns the scope for the audit event, with the pool's name even if the request gave its id.
-  func scope(pool text: String) -> CommandScope {
-    let name =
-      pools.index(nameOrID: text).map { pools[$0].name } ?? text.prefix(bytes: Names.maximum)
+  func scope(pool text: String, isNew: Bool = false) -> CommandScope {
+    let known = isNew ? nil : pools.index(nameOrID: text)
+    let name = known.map { pools[$0].name } ?? text.prefix(bytes: Names.maximum)
     var scope = CommandScope.cluster(name)
     if let team = access.teams.owner(of: name) {
       (scope.items[0].target.team, scope.items[0].isOpenToTeam) = (team, true)

@@ -84,7 +84,13 @@ extension StateMachine {
     case .getRunPlan:
       return try getRunPlan(GetRunPlanRequest(decoding: query.body), visibility, now: now)
     case .previewRun:
-      return previewRun(try PreviewRunRequest(decoding: query.body), visibility, now: now)
+      let request = try PreviewRunRequest(decoding: query.body)
+      // A one-off command belongs to no team, so its plan and its errors name every team's hosts.
+      if request.command != nil, hasTeams, visibility.isLimited, let caller = query.principal {
+        let denial = Denial(caller, access.rights(of: caller), method: "PreviewRun", needs: .viewer)
+        return .refused(.denied(denial))
+      }
+      return previewRun(request, visibility, now: now)
     case .checkWorkspaces:
       return try checkWorkspaces(CheckWorkspacesRequest(decoding: query.body), query.principal)
     case .listChildResults:

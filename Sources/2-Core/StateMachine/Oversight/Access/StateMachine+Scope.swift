@@ -213,7 +213,8 @@ extension StateMachine {
     case .updateCalendar:
       return scope(calendar: try read(UpdateCalendarRequest.self).calendar?.name ?? "")
     case .deleteCalendar: return scope(calendar: try read(DeleteCalendarRequest.self).calendar)
-    case .createPool: return scope(pool: try read(CreatePoolRequest.self).pool?.name ?? "")
+    case .createPool:
+      return scope(pool: try read(CreatePoolRequest.self).pool?.name ?? "", isNew: true)
     case .updatePool: return scope(pool: try read(UpdatePoolRequest.self).pool?.name ?? "")
     case .deletePool: return scope(pool: try read(DeletePoolRequest.self).pool)
     case .releaseHold: return scope(hold: try read(ReleaseHoldRequest.self).hold)
