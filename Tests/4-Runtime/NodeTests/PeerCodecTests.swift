@@ -160,6 +160,7 @@ private struct RandomMessages {
         impairment: Impairment(rawValue: UInt8(below(6))),
         fitness: NodeHealth.Fitness(rawValue: UInt8(below(3))) ?? .fit,
         syncTime: .milliseconds(Int64(below(100_000))))
+      response.systemClock = Instant(microseconds: Int64(bitPattern: number()))
       body = .heartbeatResponse(response)
     case 5: body = .readIndexRequest(ReadIndexRequest(number: number()))
     case 6:

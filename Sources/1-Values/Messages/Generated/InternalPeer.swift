@@ -317,8 +317,11 @@ extension Internal {
     public var fitness: UInt32 = 0
     /// How long the syncs of the sender's log take.
     public var syncMilliseconds: UInt32 = 0
+    /// The sender's system clock, including a jump that `clock_microseconds` still ignores. Earlier releases
+    /// send 0.
+    public var systemClockMicroseconds: Int64 = 0
 
-    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0, impairment: UInt32 = 0, fitness: UInt32 = 0, syncMilliseconds: UInt32 = 0) {
+    public init(round: UInt64 = 0, sentAt: UInt64 = 0, persisted: UInt64 = 0, matched: UInt64 = 0, clockMicroseconds: Int64 = 0, epoch: UInt32 = 0, damagedFrom: UInt64 = 0, disk: UInt32 = 0, impairment: UInt32 = 0, fitness: UInt32 = 0, syncMilliseconds: UInt32 = 0, systemClockMicroseconds: Int64 = 0) {
       self.round = round
       self.sentAt = sentAt
       self.persisted = persisted
@@ -330,6 +333,7 @@ extension Internal {
       self.impairment = impairment
       self.fitness = fitness
       self.syncMilliseconds = syncMilliseconds
+      self.systemClockMicroseconds = systemClockMicroseconds
     }
 
     public init() {}
@@ -1517,6 +1521,7 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     self.impairment = unsafe c.pointee.impairment
     self.fitness = unsafe c.pointee.fitness
     self.syncMilliseconds = unsafe c.pointee.sync_milliseconds
+    self.systemClockMicroseconds = unsafe c.pointee.system_clock_microseconds
   }
 
   @inline(never)
@@ -1533,6 +1538,7 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     unsafe c.pointee.impairment = impairment
     unsafe c.pointee.fitness = fitness
     unsafe c.pointee.sync_milliseconds = syncMilliseconds
+    unsafe c.pointee.system_clock_microseconds = systemClockMicroseconds
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1548,6 +1554,7 @@ extension Internal.HeartbeatResponse: @unsafe ProtobufCBacked {
     writer.field("impairment", impairment)
     writer.field("fitness", fitness)
     writer.field("syncMilliseconds", syncMilliseconds)
+    writer.field("systemClockMicroseconds", systemClockMicroseconds)
     writer.endObject()
   }
 }

@@ -42,6 +42,8 @@ public struct HeartbeatResponse: Hashable, Sendable {
   /// The follower's wall clock. The core leaves it at the epoch and never reads it: the replica
   /// sets it when it sends and reads it when it receives.
   public var clock: Instant
+  /// Like `clock`, but including a jump that the follower still ignores. The epoch if unknown.
+  public var systemClock = Instant.epoch
   /// How full the follower's disk is; also set and read by the replica.
   public var disk: DiskLevel
   public var health = NodeHealth()

@@ -1477,7 +1477,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat__descriptor =
   (ProtobufCMessageInit) carillon__internal__v1__heartbeat__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response__field_descriptors[12] =
 {
   {
     "round",
@@ -1611,6 +1611,18 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__heartbeat_response
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "system_clock_microseconds",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__HeartbeatResponse, system_clock_microseconds),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__heartbeat_response__field_indices_by_name[] = {
   4,   /* field[4] = clock_microseconds */
@@ -1624,11 +1636,12 @@ static const unsigned carillon__internal__v1__heartbeat_response__field_indices_
   0,   /* field[0] = round */
   1,   /* field[1] = sent_at */
   10,   /* field[10] = sync_milliseconds */
+  11,   /* field[11] = system_clock_microseconds */
 };
 static const ProtobufCIntRange carillon__internal__v1__heartbeat_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat_response__descriptor =
 {
@@ -1638,7 +1651,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__heartbeat_response__des
   "Carillon__Internal__V1__HeartbeatResponse",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__HeartbeatResponse),
-  11,
+  12,
   carillon__internal__v1__heartbeat_response__field_descriptors,
   carillon__internal__v1__heartbeat_response__field_indices_by_name,
   1,  carillon__internal__v1__heartbeat_response__number_ranges,

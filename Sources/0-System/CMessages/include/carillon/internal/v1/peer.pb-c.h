@@ -311,10 +311,11 @@ struct  Carillon__Internal__V1__HeartbeatResponse
   uint32_t impairment;
   uint32_t fitness;
   uint32_t sync_milliseconds;
+  int64_t system_clock_microseconds;
 };
 #define CARILLON__INTERNAL__V1__HEARTBEAT_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__heartbeat_response__descriptor) \
-    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
+    , 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Carillon__Internal__V1__ReadIndexRequest
