@@ -2,7 +2,7 @@
 /** A number of seconds, or a number with a unit, such as "500ms" or "10m". */
 export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;
 export type Access_Role = "ROLE_UNSPECIFIED" | "VIEWER" | "OPERATOR" | "PUBLISHER" | "WORKER" | "ADMIN" | "ANYONE" | "RUNNER" | "BACKUP" | "SYNCER" | "APPROVER";
-export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE";
+export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED";
 export type RetryPolicy_Backoff = "BACKOFF_UNSPECIFIED" | "FIXED" | "EXPONENTIAL";
 export type RetryPolicy_OnLost = "ON_LOST_UNSPECIFIED" | "REPEAT" | "FAIL";
 export type Deduplication_Conflict = "CONFLICT_UNSPECIFIED" | "KEEP" | "REPLACE" | "AFTER" | "REFUSE" | "THROTTLE" | "DEBOUNCE";
@@ -655,6 +655,8 @@ export interface AddMemberRequest { address: string; name: string; validateOnly:
 export interface AddMemberRequestInput { address?: string; name?: string; validateOnly?: boolean; learner?: boolean; expectedConfigurationIndex?: number; }
 export interface PromoteMemberRequest { member: string; validateOnly: boolean; expectedConfigurationIndex: number; }
 export interface PromoteMemberRequestInput { member?: string; validateOnly?: boolean; expectedConfigurationIndex?: number; }
+export interface MoveMemberRequest { member: string; address: string; validateOnly: boolean; }
+export interface MoveMemberRequestInput { member?: string; address?: string; validateOnly?: boolean; }
 export interface RemoveMemberRequest { member: string; validateOnly: boolean; expectedConfigurationIndex: number; }
 export interface RemoveMemberRequestInput { member?: string; validateOnly?: boolean; expectedConfigurationIndex?: number; }
 export interface ReplaceMemberRequest { member: string; address: string; name: string; validateOnly: boolean; expectedConfigurationIndex: number; }
@@ -1298,6 +1300,7 @@ export interface Methods {
   GetEndpoints: [GetEndpointsRequestInput, Endpoints];
   AddMember: [AddMemberRequestInput, ClusterMember];
   PromoteMember: [PromoteMemberRequestInput, ClusterMember];
+  MoveMember: [MoveMemberRequestInput, ClusterMember];
   RemoveMember: [RemoveMemberRequestInput, Empty];
   ReplaceMember: [ReplaceMemberRequestInput, ReplaceMemberResponse];
   TransferLeadership: [TransferLeadershipRequestInput, TransferLeadershipResponse];

@@ -2069,6 +2069,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2095,7 +2099,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 274, 4, 1, 0},
+  {65535, 275, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2118,7 +2122,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {11, 279, 4, 1, 0},
+  {11, 280, 4, 1, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -2131,8 +2135,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 284, 4, 0, 0},
-  {1, 282, 4, 1, 0},
+  {1, 285, 4, 0, 0},
+  {1, 283, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -2169,7 +2173,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2196,7 +2200,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 1, 0},
+  {65535, 286, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2206,13 +2210,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 291, 4, 0, 0},
+  {65535, 292, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 2, 1},
-  {65535, 296, 4, 2, 1},
+  {65535, 286, 4, 2, 1},
   {65535, 297, 4, 2, 1},
+  {65535, 298, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2226,14 +2230,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 300, 4, 1, 0},
+  {65535, 301, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 301, 4, 2, 1},
   {65535, 302, 4, 2, 1},
+  {65535, 303, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2252,7 +2256,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 291, 4, 0, 0},
+  {9, 292, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -2296,7 +2300,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 304, 4, 0, 0},
+  {9, 305, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2306,10 +2310,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 304, 4, 1, 0},
+  {65535, 305, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 304, 4, 0, 0},
+  {9, 305, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2322,7 +2326,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 43, 3, 0, 0},
-  {9, 291, 4, 0, 0},
+  {9, 292, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2364,7 +2368,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 8, 0},
   {11, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 311, 4, 0, 0},
+  {9, 312, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2374,10 +2378,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 311, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 311, 4, 0, 0},
+  {9, 312, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2397,7 +2401,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 0, 0},
+  {65535, 286, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2407,66 +2411,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 321, 4, 1, 0},
-  {65535, 296, 4, 0, 0},
+  {65535, 322, 4, 1, 0},
+  {65535, 297, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 326, 4, 2, 1},
   {65535, 327, 4, 2, 1},
   {65535, 328, 4, 2, 1},
   {65535, 329, 4, 2, 1},
+  {65535, 330, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 324, 4, 1, 0},
+  {65535, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 324, 4, 1, 0},
+  {65535, 325, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 321, 4, 2, 1},
-  {65535, 331, 4, 2, 1},
-  {65535, 296, 4, 2, 1},
+  {65535, 322, 4, 2, 1},
+  {65535, 332, 4, 2, 1},
   {65535, 297, 4, 2, 1},
+  {65535, 298, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 324, 4, 1, 0},
+  {65535, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 324, 4, 1, 0},
+  {9, 325, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 324, 4, 1, 0},
+  {9, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 324, 4, 1, 0},
+  {9, 325, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 324, 4, 1, 0},
+  {9, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 324, 4, 1, 0},
+  {10, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 324, 4, 1, 0},
+  {10, 325, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 324, 4, 1, 0},
+  {10, 325, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 324, 4, 1, 0},
+  {10, 325, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 0, 0},
+  {65535, 286, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2477,7 +2481,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 340, 4, 1, 0},
+  {65535, 341, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2509,7 +2513,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 143, 4, 8, 0},
   {65535, 0, 1, 8, 0},
-  {65535, 346, 4, 9, 0},
+  {65535, 347, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2517,11 +2521,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 350, 4, 0, 0},
   {65535, 351, 4, 0, 0},
   {65535, 352, 4, 0, 0},
+  {65535, 353, 4, 0, 0},
   {65535, 0, 0, 1, 0},
-  {65535, 347, 4, 0, 0},
+  {65535, 348, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2533,7 +2537,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
-  {12, 347, 4, 0, 0},
+  {12, 348, 4, 0, 0},
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2551,10 +2555,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 17, 0},
-  {11, 350, 4, 0, 0},
+  {11, 351, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {12, 347, 4, 0, 0},
+  {12, 348, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2563,7 +2567,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 345, 4, 1, 0},
+  {65535, 346, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2581,7 +2585,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 345, 4, 0, 0},
+  {65535, 346, 4, 0, 0},
   {65535, 157, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2624,7 +2628,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 370, 4, 1, 0},
+  {6, 371, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2639,8 +2643,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 143, 4, 8, 0},
-  {6, 371, 4, 8, 0},
-  {6, 371, 4, 8, 0},
+  {6, 372, 4, 8, 0},
+  {6, 372, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2651,7 +2655,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 364, 4, 1, 0},
+  {9, 365, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2722,7 +2726,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 49, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 363, 4, 0, 0},
+  {65535, 364, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2736,7 +2740,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 365, 4, 1, 0},
+  {65535, 366, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2753,7 +2757,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 363, 4, 0, 0},
+  {1, 364, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2765,7 +2769,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 363, 4, 1, 0},
+  {65535, 364, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2779,7 +2783,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 378, 4, 1, 0},
+  {65535, 379, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2789,11 +2793,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 379, 4, 1, 0},
+  {65535, 380, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 371, 4, 0, 0},
-  {65535, 371, 4, 0, 0},
+  {65535, 372, 4, 0, 0},
+  {65535, 372, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2817,7 +2821,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 382, 4, 1, 0},
+  {65535, 383, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2828,7 +2832,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 363, 4, 0, 0},
+  {1, 364, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2863,7 +2867,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 363, 4, 1, 0},
+  {1, 364, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2878,21 +2882,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 391, 4, 1, 0},
+  {1, 392, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 51, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 363, 4, 0, 0},
-  {1, 363, 4, 0, 0},
+  {1, 364, 4, 0, 0},
+  {1, 364, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 395, 4, 2, 1},
   {65535, 396, 4, 2, 1},
+  {65535, 397, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2904,7 +2908,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 394, 4, 1, 0},
+  {65535, 395, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2949,7 +2953,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 402, 4, 0, 0},
+  {1, 403, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2969,10 +2973,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 409, 4, 1, 0},
   {1, 410, 4, 1, 0},
   {1, 411, 4, 1, 0},
-  {9, 412, 4, 1, 0},
+  {1, 412, 4, 1, 0},
+  {9, 413, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2980,9 +2984,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 413, 4, 1, 0},
+  {3, 414, 4, 1, 0},
   {3, 143, 4, 8, 0},
-  {3, 417, 4, 9, 0},
+  {3, 418, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -3027,12 +3031,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 415, 4, 0, 0},
+  {9, 416, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 408, 4, 0, 0},
-  {1, 417, 4, 1, 0},
+  {1, 409, 4, 0, 0},
+  {1, 418, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -3052,7 +3056,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 408, 4, 1, 0},
+  {65535, 409, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -3076,8 +3080,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 427, 4, 1, 0},
-  {65535, 408, 4, 0, 0},
+  {65535, 428, 4, 1, 0},
+  {65535, 409, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3194,7 +3198,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 139, 4, 0, 0},
-  {11, 432, 4, 0, 0},
+  {11, 433, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3206,12 +3210,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 429, 4, 0, 0},
+  {9, 430, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 430, 4, 0, 0},
+  {9, 431, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3219,10 +3223,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 430, 4, 1, 0},
+  {65535, 431, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 430, 4, 0, 0},
+  {9, 431, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3237,7 +3241,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 431, 4, 1, 0},
+  {65535, 432, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3288,14 +3292,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 447, 4, 1, 0},
+  {65535, 448, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {11, 448, 4, 0, 0},
+  {11, 449, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3303,7 +3307,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 448, 4, 1, 0},
+  {65535, 449, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3329,7 +3333,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 456, 4, 0, 0},
+  {9, 457, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3339,10 +3343,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 456, 4, 1, 0},
+  {65535, 457, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 456, 4, 0, 0},
+  {9, 457, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3355,8 +3359,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 466, 4, 1, 0},
   {65535, 467, 4, 1, 0},
+  {65535, 468, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3380,7 +3384,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 472, 4, 1, 0},
+  {9, 473, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3431,7 +3435,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {11, 474, 4, 0, 0},
+  {11, 475, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3439,7 +3443,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 473, 4, 0, 0},
+  {1, 474, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3447,7 +3451,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 473, 4, 1, 0},
+  {65535, 474, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -5519,6 +5523,10 @@ const char *const carillon_field_names[] = {
   "expected_configuration_index",
   NULL,
   "member",
+  "address",
+  "validate_only",
+  NULL,
+  "member",
   NULL,
   "validate_only",
   "expected_configuration_index",
@@ -7169,218 +7177,219 @@ const carillon_message_rule carillon_message_rules[] = {
   {2044, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
   {2052, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
   {2061, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2065, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2070, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2078, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2082, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2084, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2088, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2090, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2094, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2100, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2102, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2105, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2110, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2118, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2124, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2128, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2131, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2135, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2135, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2141, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2163, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2166, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2169, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2174, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2176, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2178, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2184, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2193, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2201, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2207, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2211, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2216, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2219, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2223, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2226, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2233, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2238, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2246, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2255, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2293, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2296, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2298, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2303, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2306, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2311, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2315, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2361, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2364, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2366, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2371, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2374, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2379, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2383, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2387, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2389, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2394, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2400, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2404, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2407, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2410, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2416, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2418, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2420, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2422, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2427, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2432, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2436, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2440, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2443, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2449, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2451, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2454, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2456, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2460, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2463, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2468, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2474, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2477, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2481, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2485, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2520, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2526, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2529, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2533, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2535, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2541, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2546, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2553, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2556, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2560, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2565, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2567, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2573, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2575, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2578, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2584, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2586, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2588, 95, 65535, 0, 0}, /* carillon.v1.Job */
-  {2683, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2713, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2729, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2733, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2736, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2739, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2744, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2747, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2750, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2753, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2755, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2762, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2767, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2776, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2781, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2806, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2811, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2814, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2817, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2825, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2830, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2835, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2840, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2843, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2848, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2860, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2875, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2877, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2883, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2888, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2891, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2895, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2909, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2914, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2917, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2925, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2929, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2931, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2934, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2940, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2946, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2948, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2950, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2953, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2958, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2981, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2989, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2996, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3000, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3013, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3018, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3026, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3028, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3033, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3042, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3044, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3049, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3053, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3056, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3061, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3066, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3070, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3073, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3076, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3083, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3090, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3131, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3162, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3193, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3203, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3203, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3208, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3211, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3213, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3216, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3219, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3224, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3228, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3234, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3237, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3240, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3242, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3244, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3246, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3260, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3280, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3285, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3288, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3292, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3295, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3300, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3303, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3305, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3326, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3329, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3331, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3336, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3339, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3344, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3348, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3350, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3352, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3356, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3360, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3365, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3368, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3372, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3377, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3379, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3383, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3430, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3436, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3436, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3441, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3444, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2065, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2069, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2074, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2082, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2086, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2088, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2092, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2094, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2098, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2104, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2106, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2109, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2114, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2122, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2128, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2132, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2135, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2139, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2139, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2145, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2167, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2170, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2173, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2178, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2180, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2182, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2188, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2197, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2205, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2211, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2215, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2220, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2223, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2227, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2230, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2237, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2242, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2250, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2259, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2297, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2300, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2302, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2307, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2310, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2315, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2319, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2365, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2368, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2370, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2375, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2378, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2383, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2387, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2391, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2393, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2398, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2404, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2408, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2411, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2414, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2420, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2422, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2424, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2426, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2431, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2436, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2440, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2444, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2447, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2453, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2455, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2458, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2460, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2464, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2467, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2472, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2478, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2481, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2485, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2489, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2524, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2530, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2533, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2537, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2539, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2545, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2550, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2557, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2560, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2564, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2569, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2571, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2577, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2579, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2582, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2588, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2590, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2592, 95, 65535, 0, 0}, /* carillon.v1.Job */
+  {2687, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2717, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2733, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2737, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2740, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2743, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2748, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2751, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2754, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2757, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2759, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2766, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2771, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2780, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2785, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2810, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2815, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2818, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2821, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2829, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2834, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2839, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2844, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2847, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2852, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2864, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2879, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2881, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2887, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2892, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2895, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2899, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2913, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2918, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2921, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2929, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2933, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2935, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2938, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2944, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2950, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2952, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2954, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2957, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2962, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2985, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2993, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3000, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3004, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3017, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3022, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3030, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3032, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3037, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3046, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3048, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3053, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3057, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3060, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3065, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3070, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3074, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3077, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3080, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3087, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3094, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3135, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3166, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3197, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3207, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3207, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3212, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3215, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3217, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3220, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3223, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3228, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3232, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3238, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3241, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3244, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3246, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3248, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3250, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3264, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3284, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3289, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3292, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3296, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3299, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3304, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3307, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3309, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3330, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3333, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3335, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3340, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3343, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3348, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3352, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3354, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3356, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3360, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3364, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3369, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3372, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3376, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3381, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3383, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3387, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3434, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3440, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3440, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3445, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3448, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7501,6 +7510,10 @@ const uint16_t carillon_value_rules[] = {
   12,
   12,
   12,
+  12,
+  65534,
+  65534,
+  65534,
   12,
   0,
   1,
@@ -7974,6 +7987,10 @@ const char *const carillon_value_names[] = {
   "REBOOT_NOT_EXPECTED",
   "TEAM_SYNC_FAILED",
   "STOP_UNDONE",
+  NULL,
+  NULL,
+  NULL,
+  "MEMBER_MOVED",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8329,62 +8346,62 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 11}, /* carillon.v1.Access.Role */
-  {11, 107}, /* carillon.v1.Warning.Code */
-  {118, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {121, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {124, 7}, /* carillon.v1.Deduplication.Conflict */
-  {131, 4}, /* carillon.v1.Target.Mode */
-  {135, 3}, /* carillon.v1.Isolation.Mode */
-  {138, 10}, /* carillon.v1.NotifyPolicy.Kind */
-  {148, 6}, /* carillon.v1.JobHealth.State */
-  {154, 22}, /* carillon.v1.JobHealth.Reason */
-  {176, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {179, 11}, /* carillon.v1.Operation.Kind */
-  {190, 6}, /* carillon.v1.Operation.State */
-  {196, 10}, /* carillon.v1.Execution.State */
-  {206, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {210, 11}, /* carillon.v1.Execution.Origin */
-  {221, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {225, 21}, /* carillon.v1.Waiting.Reason */
-  {246, 5}, /* carillon.v1.Waiting.Subject */
-  {251, 9}, /* carillon.v1.Attempt.Outcome */
-  {260, 5}, /* carillon.v1.ApprovalState.Decision */
-  {265, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {272, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {292, 4}, /* carillon.v1.LogLine.Stream */
-  {296, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {302, 7}, /* carillon.v1.Schedule.Overlap */
-  {309, 4}, /* carillon.v1.Schedule.CatchUp */
-  {313, 8}, /* carillon.v1.Interval.Unit */
-  {321, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {325, 12}, /* carillon.v1.Skip.Reason */
-  {337, 5}, /* carillon.v1.Hold.Scope */
-  {342, 3}, /* carillon.v1.LogChunk.Compression */
-  {345, 3}, /* carillon.v1.CrashReport.Evidence */
-  {348, 6}, /* carillon.v1.Worker.State */
-  {354, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {359, 8}, /* carillon.v1.ClusterMember.Role */
-  {367, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {371, 4}, /* carillon.v1.ClusterMember.Transport */
-  {375, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {381, 6}, /* carillon.v1.CertificateTerm.Use */
-  {387, 10}, /* carillon.v1.Alert.Kind */
-  {397, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {401, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {405, 4}, /* carillon.v1.Consumer.Mode */
-  {409, 3}, /* carillon.v1.Host.State */
-  {412, 6}, /* carillon.v1.Host.AwayReason */
-  {418, 3}, /* carillon.v1.Job.CleanupScope */
-  {421, 4}, /* carillon.v1.FlowStep.When */
-  {425, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {428, 8}, /* carillon.v1.JobRevision.Cause */
-  {436, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {440, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {445, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {449, 3}, /* carillon.v1.Module.State */
-  {452, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {459, 3}, /* carillon.v1.NoticeChannel.Format */
-  {462, 7}, /* carillon.v1.JobNotice.State */
+  {11, 111}, /* carillon.v1.Warning.Code */
+  {122, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {125, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {128, 7}, /* carillon.v1.Deduplication.Conflict */
+  {135, 4}, /* carillon.v1.Target.Mode */
+  {139, 3}, /* carillon.v1.Isolation.Mode */
+  {142, 10}, /* carillon.v1.NotifyPolicy.Kind */
+  {152, 6}, /* carillon.v1.JobHealth.State */
+  {158, 22}, /* carillon.v1.JobHealth.Reason */
+  {180, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {183, 11}, /* carillon.v1.Operation.Kind */
+  {194, 6}, /* carillon.v1.Operation.State */
+  {200, 10}, /* carillon.v1.Execution.State */
+  {210, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {214, 11}, /* carillon.v1.Execution.Origin */
+  {225, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {229, 21}, /* carillon.v1.Waiting.Reason */
+  {250, 5}, /* carillon.v1.Waiting.Subject */
+  {255, 9}, /* carillon.v1.Attempt.Outcome */
+  {264, 5}, /* carillon.v1.ApprovalState.Decision */
+  {269, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {276, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {296, 4}, /* carillon.v1.LogLine.Stream */
+  {300, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {306, 7}, /* carillon.v1.Schedule.Overlap */
+  {313, 4}, /* carillon.v1.Schedule.CatchUp */
+  {317, 8}, /* carillon.v1.Interval.Unit */
+  {325, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {329, 12}, /* carillon.v1.Skip.Reason */
+  {341, 5}, /* carillon.v1.Hold.Scope */
+  {346, 3}, /* carillon.v1.LogChunk.Compression */
+  {349, 3}, /* carillon.v1.CrashReport.Evidence */
+  {352, 6}, /* carillon.v1.Worker.State */
+  {358, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {363, 8}, /* carillon.v1.ClusterMember.Role */
+  {371, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {375, 4}, /* carillon.v1.ClusterMember.Transport */
+  {379, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {385, 6}, /* carillon.v1.CertificateTerm.Use */
+  {391, 10}, /* carillon.v1.Alert.Kind */
+  {401, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {405, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {409, 4}, /* carillon.v1.Consumer.Mode */
+  {413, 3}, /* carillon.v1.Host.State */
+  {416, 6}, /* carillon.v1.Host.AwayReason */
+  {422, 3}, /* carillon.v1.Job.CleanupScope */
+  {425, 4}, /* carillon.v1.FlowStep.When */
+  {429, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {432, 8}, /* carillon.v1.JobRevision.Cause */
+  {440, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {444, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {449, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {453, 3}, /* carillon.v1.Module.State */
+  {456, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {463, 3}, /* carillon.v1.NoticeChannel.Format */
+  {466, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8436,36 +8453,36 @@ const char *const carillon_field_deprecations[] = {
   [1958] = "Use the node's metrics.",
   [1959] = "Use `log_bytes` for the size of the log.",
   [1998] = "A cluster has no name. Use its ID in `cluster`.",
-  [2139] = "Use the time of the event `zones.updated`.",
-  [2160] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2971] = "Use `Job.isolation`.",
-  [2976] = "Use `Job.labels`.",
-  [2984] = "Use `Job.description`.",
-  [3390] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3391] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3392] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3393] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3407] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3412] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3413] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3414] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3416] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3417] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3418] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3419] = "Use `retention`.",
-  [3420] = "Use `retention`.",
-  [3424] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3447] = NULL,
+  [2143] = "Use the time of the event `zones.updated`.",
+  [2164] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2975] = "Use `Job.isolation`.",
+  [2980] = "Use `Job.labels`.",
+  [2988] = "Use `Job.description`.",
+  [3394] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3395] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3396] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3397] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3411] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3416] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3417] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3418] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3420] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3421] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3422] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3423] = "Use `retention`.",
+  [3424] = "Use `retention`.",
+  [3428] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3451] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [187] = "Retention runs continuously, and is not an operation.",
-  [188] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [189] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [218] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [344] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [352] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [353] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [364] = "A node that is not a member is not listed.",
-  [469] = NULL,
+  [191] = "Retention runs continuously, and is not an operation.",
+  [192] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [193] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [222] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [348] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [356] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [357] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [368] = "A node that is not a member is not listed.",
+  [473] = NULL,
 };

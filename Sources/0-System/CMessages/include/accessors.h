@@ -357,6 +357,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__endpoints(void) { return &carillon__v1__endpoints__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__add_member_request(void) { return &carillon__v1__add_member_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__promote_member_request(void) { return &carillon__v1__promote_member_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__move_member_request(void) { return &carillon__v1__move_member_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__remove_member_request(void) { return &carillon__v1__remove_member_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__replace_member_request(void) { return &carillon__v1__replace_member_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__replace_member_response(void) { return &carillon__v1__replace_member_response__descriptor; }

@@ -783,6 +783,23 @@ public struct PromoteMemberRequest: WireMessage {
   public init() {}
 }
 
+public struct MoveMemberRequest: WireMessage {
+  /// The name of the member, or its number, such as `#4`.
+  public var member: String = ""
+  /// The member's new address, as `HOST:PORT`. Required.
+  public var address: String = ""
+  /// If true, the request is checked but nothing is changed.
+  public var validateOnly: Bool = false
+
+  public init(member: String = "", address: String = "", validateOnly: Bool = false) {
+    self.member = member
+    self.address = address
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
 public struct RemoveMemberRequest: WireMessage {
   /// The name of the member, or its number, such as `#4`.
   public var member: String = ""
@@ -2040,10 +2057,57 @@ extension PromoteMemberRequest: @unsafe ProtobufCBacked {
   }
 }
 
+extension MoveMemberRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__MoveMemberRequest
+  public static var typeName: String { "carillon.v1.MoveMemberRequest" }
+  public static var rules: MessageRules { MessageRules(267) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__move_member_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.member.len > 0 { self.member = try unsafe Reading.text(c.pointee.member, "member") }
+    if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__move_member_request__init(c)
+    if !member.isEmpty {
+      unsafe c.pointee.member = Writing.bytes(member)
+    }
+    if !address.isEmpty {
+      unsafe c.pointee.address = Writing.bytes(address)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("member", member)
+    writer.field("address", address)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
 extension RemoveMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -2088,7 +2152,7 @@ extension RemoveMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -2143,7 +2207,7 @@ extension ReplaceMemberRequest: @unsafe ProtobufCBacked {
 extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -2190,7 +2254,7 @@ extension ReplaceMemberResponse: @unsafe ProtobufCBacked {
 extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -2229,7 +2293,7 @@ extension TransferLeadershipRequest: @unsafe ProtobufCBacked {
 extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -2276,7 +2340,7 @@ extension TransferLeadershipResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -2313,7 +2377,7 @@ extension CheckConsistencyRequest: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -2361,7 +2425,7 @@ extension CheckConsistencyResponse: @unsafe ProtobufCBacked {
 extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -2418,7 +2482,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe ProtobufCBacked {
 extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeRequest
   public static var typeName: String { "carillon.v1.ConfirmTimeRequest" }
-  public static var rules: MessageRules { MessageRules(275) }
+  public static var rules: MessageRules { MessageRules(276) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_request()
   }
@@ -2455,7 +2519,7 @@ extension ConfirmTimeRequest: @unsafe ProtobufCBacked {
 extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ConfirmTimeResponse
   public static var typeName: String { "carillon.v1.ConfirmTimeResponse" }
-  public static var rules: MessageRules { MessageRules(276) }
+  public static var rules: MessageRules { MessageRules(277) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__confirm_time_response()
   }
@@ -2499,7 +2563,7 @@ extension ConfirmTimeResponse: @unsafe ProtobufCBacked {
 extension ReleaseRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(277) }
+  public static var rules: MessageRules { MessageRules(278) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -2547,7 +2611,7 @@ extension ReleaseRequest: @unsafe ProtobufCBacked {
 extension ReleaseResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(278) }
+  public static var rules: MessageRules { MessageRules(279) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2618,7 +2682,7 @@ extension ReleaseResponse: @unsafe ProtobufCBacked {
 extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ReleaseResponse__PossibleRuns
   public static var typeName: String { "carillon.v1.ReleaseResponse.PossibleRuns" }
-  public static var rules: MessageRules { MessageRules(279) }
+  public static var rules: MessageRules { MessageRules(280) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response__possible_runs()
   }
@@ -2675,7 +2739,7 @@ extension ReleaseResponse.PossibleRuns: @unsafe ProtobufCBacked {
 extension UpdateZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(280) }
+  public static var rules: MessageRules { MessageRules(281) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2720,7 +2784,7 @@ extension UpdateZonesRequest: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2769,7 +2833,7 @@ extension UpdateZonesResponse: @unsafe ProtobufCBacked {
 extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2818,7 +2882,7 @@ extension UpdateZonesResponse.Move: @unsafe ProtobufCBacked {
 extension GetZonesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2852,7 +2916,7 @@ extension GetZonesRequest: @unsafe ProtobufCBacked {
 extension ZoneData: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -643,8 +643,13 @@ extension Internal {
     public var leader: UInt64 = 0
     public var term: UInt64 = 0
     public var clusterName: String = ""
+    /// In response to `only_asks`: the address that the receiver advertises.
+    public var address: String = ""
+    /// In response to `only_asks`: a log index at which the cluster records that address for the receiver,
+    /// or 0 if it records another one.
+    public var addressIndex: UInt64 = 0
 
-    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "") {
+    public init(clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, node: UInt64 = 0, peers: [Internal.PeerAddress] = [], leader: UInt64 = 0, term: UInt64 = 0, clusterName: String = "", address: String = "", addressIndex: UInt64 = 0) {
       self.clusterHigh = clusterHigh
       self.clusterLow = clusterLow
       self.node = node
@@ -652,6 +657,8 @@ extension Internal {
       self.leader = leader
       self.term = term
       self.clusterName = clusterName
+      self.address = address
+      self.addressIndex = addressIndex
     }
 
     public init() {}
@@ -2406,6 +2413,8 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     self.leader = unsafe c.pointee.leader
     self.term = unsafe c.pointee.term
     if unsafe c.pointee.cluster_name.len > 0 { self.clusterName = try unsafe Reading.text(c.pointee.cluster_name, "cluster_name") }
+    if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
+    self.addressIndex = unsafe c.pointee.address_index
   }
 
   @inline(never)
@@ -2423,6 +2432,10 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     if !clusterName.isEmpty {
       unsafe c.pointee.cluster_name = Writing.bytes(clusterName)
     }
+    if !address.isEmpty {
+      unsafe c.pointee.address = Writing.bytes(address)
+    }
+    unsafe c.pointee.address_index = addressIndex
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2434,6 +2447,8 @@ extension Internal.JoinResponse: @unsafe ProtobufCBacked {
     writer.field("leader", leader)
     writer.field("term", term)
     writer.field("clusterName", clusterName)
+    writer.field("address", address)
+    writer.field("addressIndex", addressIndex)
     writer.endObject()
   }
 }

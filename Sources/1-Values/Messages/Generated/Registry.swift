@@ -348,6 +348,7 @@ public enum Registry {
     Module.Listener.self,
     Module.Route.self,
     Module.Version.self,
+    MoveMemberRequest.self,
     NoticeChannel.self,
     NoticeIncident.self,
     NoticeSettings.self,

@@ -156,6 +156,9 @@ public struct Warning: WireMessage {
     case teamSyncFailed
     /// The apply enables a job that somebody has disabled. The subject is that person.
     case stopUndone
+    /// A member runs at another address than the one that the cluster has recorded. The subject is the
+    /// member.
+    case memberMoved
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -216,6 +219,7 @@ public struct Warning: WireMessage {
       case 104: self = .rebootNotExpected
       case 105: self = .teamSyncFailed
       case 106: self = .stopUndone
+      case 110: self = .memberMoved
       default: self = .unrecognized(rawValue)
       }
     }
@@ -277,6 +281,7 @@ public struct Warning: WireMessage {
       case .rebootNotExpected: 104
       case .teamSyncFailed: 105
       case .stopUndone: 106
+      case .memberMoved: 110
       case .unrecognized(let value): value
       }
     }
@@ -338,11 +343,12 @@ public struct Warning: WireMessage {
       case .rebootNotExpected: "REBOOT_NOT_EXPECTED"
       case .teamSyncFailed: "TEAM_SYNC_FAILED"
       case .stopUndone: "STOP_UNDONE"
+      case .memberMoved: "MEMBER_MOVED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved]
   }
 
   /// The kind of warning.

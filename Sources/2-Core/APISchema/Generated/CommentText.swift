@@ -378,6 +378,7 @@ extension Comments {
     carillon.v1.ClusterService.GetStatus Returns the status of the cluster and its members.
     carillon.v1.ClusterService.GetZones Returns information about the cluster's time zone data.
     carillon.v1.ClusterService.ListMembers Lists the cluster's members.
+    carillon.v1.ClusterService.MoveMember Records a member's new address. The member must already be running there: the leader connects to the address, and fails with FAILED_PRECONDITION unless that member responds and advertises it.
     carillon.v1.ClusterService.PromoteMember Promotes a learner to a voter.
     carillon.v1.ClusterService.Release Releases a cluster that is held after a restore, so that work starts again.
     carillon.v1.ClusterService.RemoveMember Removes a member from the cluster.
@@ -1897,6 +1898,9 @@ extension Comments {
     carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
     carillon.v1.ModuleService.UploadBundle Uploads a bundle in chunks. An interrupted upload can be resumed.
     carillon.v1.ModuleService.ValidateManifest Checks a manifest and lists its problems, without changing anything.
+    carillon.v1.MoveMemberRequest.address The member's new address, as `HOST:PORT`. Required.
+    carillon.v1.MoveMemberRequest.member The name of the member, or its number, such as `#4`.
+    carillon.v1.MoveMemberRequest.validate_only If true, the request is checked but nothing is changed.
     carillon.v1.NoticeChannel A named list of email addresses, or a webhook. Exactly one of `addresses`, `url` and `url_secret` must be set.
     carillon.v1.NoticeChannel.addresses At most 16 email addresses. Each is a separate recipient, so a rejected address does not delay the others.
     carillon.v1.NoticeChannel.all_jobs If true, the channel is subscribed to all jobs, and not only to those that name it.

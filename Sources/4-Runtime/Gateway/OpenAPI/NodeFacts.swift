@@ -11,6 +11,7 @@ enum NodeFacts {
     "CreateTokenRequest": ["token"], "Token": ["principal"],
     "RotateTokenRequest": ["secret_hash"], "SetLogLevelRequest": ["level"],
     "AddMemberRequest": ["address"], "ReplaceMemberRequest": ["address"],
+    "MoveMemberRequest": ["address"],
     "PublishEventsRequest": ["events"], "EventDraft": ["name"],
     "EnqueueRequest": ["job"], "EnqueueBatchRequest": ["requests"],
     "CancelExecutionsRequest": ["selection"], "DiscardExecutionsRequest": ["selection"],

@@ -107,6 +107,7 @@ class Warning(_Message):
     REBOOT_NOT_EXPECTED: _b.int
     TEAM_SYNC_FAILED: _b.int
     STOP_UNDONE: _b.int
+    MEMBER_MOVED: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -4148,6 +4149,15 @@ class PromoteMemberRequest(_Message):
         validate_only: _b.bool | None = ...,
         expected_configuration_index: _b.int | None = ...,
     ) -> None: ...
+class MoveMemberRequest(_Message):
+    member: _b.str
+    address: _b.str
+    validate_only: _b.bool
+    def __init__(_self, *,
+        member: _b.str | None = ...,
+        address: _b.str | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
 class RemoveMemberRequest(_Message):
     member: _b.str
     validate_only: _b.bool
@@ -7195,6 +7205,7 @@ class ClusterService:
     GetEndpoints: _Method[GetEndpointsRequest, Endpoints]
     AddMember: _Method[AddMemberRequest, ClusterMember]
     PromoteMember: _Method[PromoteMemberRequest, ClusterMember]
+    MoveMember: _Method[MoveMemberRequest, ClusterMember]
     RemoveMember: _Method[RemoveMemberRequest, _empty.Empty]
     ReplaceMember: _Method[ReplaceMemberRequest, ReplaceMemberResponse]
     TransferLeadership: _Method[TransferLeadershipRequest, TransferLeadershipResponse]

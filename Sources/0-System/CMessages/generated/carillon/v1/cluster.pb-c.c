@@ -73,6 +73,12 @@ void   carillon__v1__promote_member_request__init
   static const Carillon__V1__PromoteMemberRequest init_value = CARILLON__V1__PROMOTE_MEMBER_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__move_member_request__init
+                     (Carillon__V1__MoveMemberRequest         *message)
+{
+  static const Carillon__V1__MoveMemberRequest init_value = CARILLON__V1__MOVE_MEMBER_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__remove_member_request__init
                      (Carillon__V1__RemoveMemberRequest         *message)
 {
@@ -2100,6 +2106,70 @@ const ProtobufCMessageDescriptor carillon__v1__promote_member_request__descripto
   carillon__v1__promote_member_request__field_indices_by_name,
   1,  carillon__v1__promote_member_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__promote_member_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__move_member_request__field_descriptors[3] =
+{
+  {
+    "member",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__MoveMemberRequest, member),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "address",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__MoveMemberRequest, address),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__MoveMemberRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__move_member_request__field_indices_by_name[] = {
+  1,   /* field[1] = address */
+  0,   /* field[0] = member */
+  2,   /* field[2] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__move_member_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__move_member_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.MoveMemberRequest",
+  "MoveMemberRequest",
+  "Carillon__V1__MoveMemberRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__MoveMemberRequest),
+  3,
+  carillon__v1__move_member_request__field_descriptors,
+  carillon__v1__move_member_request__field_indices_by_name,
+  1,  carillon__v1__move_member_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__move_member_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__remove_member_request__field_descriptors[3] =

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[55] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[56] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -340,11 +340,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "REBOOT_NOT_EXPECTED", "CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED", 104 },
   { "TEAM_SYNC_FAILED", "CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED", 105 },
   { "STOP_UNDONE", "CARILLON__V1__WARNING__CODE__STOP_UNDONE", 106 },
+  { "MEMBER_MOVED", "CARILLON__V1__WARNING__CODE__MEMBER_MOVED", 110 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{0, 55}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 56}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[55] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[56] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -366,6 +367,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "IDEMPOTENCY_KEYS_HIGH", 40 },
   { "JOB_DELETED", 13 },
   { "MEMBER_IMPAIRED", 44 },
+  { "MEMBER_MOVED", 55 },
   { "MEMBER_NOT_REPORTING", 23 },
   { "MEMBER_SILENT", 24 },
   { "MEMBER_UNREACHABLE", 25 },
@@ -409,11 +411,11 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  55,
+  56,
   carillon__v1__warning__code__enum_values_by_number,
-  55,
+  56,
   carillon__v1__warning__code__enum_values_by_name,
-  4,
+  5,
   carillon__v1__warning__code__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

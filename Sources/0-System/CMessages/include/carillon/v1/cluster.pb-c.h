@@ -32,6 +32,7 @@ typedef struct Carillon__V1__GetEndpointsRequest Carillon__V1__GetEndpointsReque
 typedef struct Carillon__V1__Endpoints Carillon__V1__Endpoints;
 typedef struct Carillon__V1__AddMemberRequest Carillon__V1__AddMemberRequest;
 typedef struct Carillon__V1__PromoteMemberRequest Carillon__V1__PromoteMemberRequest;
+typedef struct Carillon__V1__MoveMemberRequest Carillon__V1__MoveMemberRequest;
 typedef struct Carillon__V1__RemoveMemberRequest Carillon__V1__RemoveMemberRequest;
 typedef struct Carillon__V1__ReplaceMemberRequest Carillon__V1__ReplaceMemberRequest;
 typedef struct Carillon__V1__ReplaceMemberResponse Carillon__V1__ReplaceMemberResponse;
@@ -349,6 +350,18 @@ struct  Carillon__V1__PromoteMemberRequest
     , {0,NULL}, 0, 0 }
 
 
+struct  Carillon__V1__MoveMemberRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData member;
+  ProtobufCBinaryData address;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__MOVE_MEMBER_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__move_member_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0 }
+
+
 struct  Carillon__V1__RemoveMemberRequest
 {
   ProtobufCMessage base;
@@ -605,6 +618,9 @@ void   carillon__v1__add_member_request__init
 /* Carillon__V1__PromoteMemberRequest methods */
 void   carillon__v1__promote_member_request__init
                      (Carillon__V1__PromoteMemberRequest         *message);
+/* Carillon__V1__MoveMemberRequest methods */
+void   carillon__v1__move_member_request__init
+                     (Carillon__V1__MoveMemberRequest         *message);
 /* Carillon__V1__RemoveMemberRequest methods */
 void   carillon__v1__remove_member_request__init
                      (Carillon__V1__RemoveMemberRequest         *message);
@@ -694,6 +710,9 @@ typedef void (*Carillon__V1__AddMemberRequest_Closure)
 typedef void (*Carillon__V1__PromoteMemberRequest_Closure)
                  (const Carillon__V1__PromoteMemberRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__MoveMemberRequest_Closure)
+                 (const Carillon__V1__MoveMemberRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__RemoveMemberRequest_Closure)
                  (const Carillon__V1__RemoveMemberRequest *message,
                   void *closure_data);
@@ -771,6 +790,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__get_endpoints_request__des
 extern const ProtobufCMessageDescriptor carillon__v1__endpoints__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__add_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__promote_member_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__move_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__remove_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__replace_member_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__replace_member_response__descriptor;

@@ -2895,7 +2895,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descripto
   (ProtobufCMessageInit) carillon__internal__v1__join_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__field_descriptors[9] =
 {
   {
     "cluster_high",
@@ -2981,8 +2981,34 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__join_response__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "address",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse, address),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "address_index",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinResponse, address_index),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__join_response__field_indices_by_name[] = {
+  7,   /* field[7] = address */
+  8,   /* field[8] = address_index */
   0,   /* field[0] = cluster_high */
   1,   /* field[1] = cluster_low */
   6,   /* field[6] = cluster_name */
@@ -2994,7 +3020,7 @@ static const unsigned carillon__internal__v1__join_response__field_indices_by_na
 static const ProtobufCIntRange carillon__internal__v1__join_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descriptor =
 {
@@ -3004,7 +3030,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_response__descript
   "Carillon__Internal__V1__JoinResponse",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__JoinResponse),
-  7,
+  9,
   carillon__internal__v1__join_response__field_descriptors,
   carillon__internal__v1__join_response__field_indices_by_name,
   1,  carillon__internal__v1__join_response__number_ranges,

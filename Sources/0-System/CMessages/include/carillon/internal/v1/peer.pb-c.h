@@ -575,10 +575,12 @@ struct  Carillon__Internal__V1__JoinResponse
   uint64_t leader;
   uint64_t term;
   ProtobufCBinaryData cluster_name;
+  ProtobufCBinaryData address;
+  uint64_t address_index;
 };
 #define CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__join_response__descriptor) \
-    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL} }
+    , 0, 0, 0, 0,NULL, 0, 0, {0,NULL}, {0,NULL}, 0 }
 
 
 /* Carillon__Internal__V1__PulseMessage methods */
