@@ -111,7 +111,7 @@ public struct Replica: Sendable {
   ///
   /// - Parameters:
   ///   - now: The monotonic time. If it goes backwards, the previous value is used.
-  ///   - clock: The wall-clock time, for stamps and for the median of the voters' clocks.
+  ///   - clock: The wall-clock time, for stamps and for the comparison of the voters' clocks.
   public mutating func step(
     _ input: ReplicaInput, now: Monotonic, clock: Instant, into effects: inout ReplicaEffects
   ) {

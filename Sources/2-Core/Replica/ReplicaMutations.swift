@@ -42,6 +42,8 @@ package struct ReplicaMutations: OptionSet, Sendable {
   package static let ignoresSlowLoop = ReplicaMutations(rawValue: 1 << 15)
   /// A leader stays in office although reads or writes of its state hang.
   package static let ignoresSlowStore = ReplicaMutations(rawValue: 1 << 16)
+  /// The leader takes the median of the clocks that it has heard so far, instead of all voters'.
+  package static let ignoresMissingClocks = ReplicaMutations(rawValue: 1 << 20)
 }
 
 extension Replica {

@@ -32,17 +32,19 @@ public struct Scheduler: Sendable {
   /// - Parameters:
   ///   - now: A time no later than the stamp that the next entry will get.
   ///   - fires: False while the leader's clock is wrong. No scheduled time is decided then, but
-  ///     delays and deadlines continue, based on the median of the other nodes' clocks. No
+  ///     delays and deadlines continue, based on the time that a majority confirms. No
   ///     scheduled time is decided while the state machine is held, either.
+  ///   - jumpEnd: The time to which the clocks have jumped, while that jump is unconfirmed. A schedule
+  ///     whose next run would count as missed at that time is held until `now` reaches it.
   public mutating func decide(
-    about machine: StateMachine, now: Instant, fires: Bool
+    about machine: StateMachine, now: Instant, fires: Bool, jumpEnd: Instant? = nil
   ) -> Decisions {
     var decisions = Decisions()
     calendar.setZones(machine.zones)
     planWindows(machine, now, &decisions)
     if fires {
       compute(machine, &decisions)
-      if machine.heldSince == nil { decideDueTimes(machine, now, &decisions) }
+      if machine.heldSince == nil { decideDueTimes(machine, now, jumpEnd, &decisions) }
     }
     if decisions.commands.isEmpty, machine.needsTick(at: now) {
       decisions.commands.append(Command(CommandHeader(.tick)))
@@ -76,12 +78,16 @@ public struct Scheduler: Sendable {
 
   /// Decides the scheduled times that have arrived, oldest first across all schedules.
   private mutating func decideDueTimes(
-    _ machine: StateMachine, _ now: Instant, _ decisions: inout Decisions
+    _ machine: StateMachine, _ now: Instant, _ jumpEnd: Instant?, _ decisions: inout Decisions
   ) {
     var fires: [FireCommand] = []
     var dueTimes = 0
     let limit = calendar.work + DueCalendar.maxWork
-    for schedule in machine.dueSchedules(at: now, limit: Scheduler.maxDecisions) {
+    let schedules = machine.dueSchedules(at: now, limit: Scheduler.maxDecisions) { schedule in
+      guard let jumpEnd, now < jumpEnd, let due = schedule.next else { return true }
+      return due >= jumpEnd - schedule.lateness
+    }
+    for schedule in schedules {
       guard dueTimes < Scheduler.maxDecisions, calendar.work < limit else { break }
       let first = fires.count
       decideDueTimes(of: schedule, in: machine, now, &fires)

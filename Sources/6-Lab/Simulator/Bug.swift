@@ -288,7 +288,10 @@ package struct Bug: Sendable {
     replica(
       "stamps-own-clock", .stampsOwnClock,
       "The leader stamps entries with its own clock, however wrong that clock is",
-      needs: [.clockJump, .skew]),
+      needs: [.wrongClocks]),
+    replica(
+      "ignores-missing-clocks", .ignoresMissingClocks,
+      "A leader takes the median of the clocks that it has heard so far", needs: [.wrongClocks]),
     replica(
       "raises-early", .raisesEarly,
       "The machine version is raised without checking which versions the other members know",

@@ -1,3 +1,4 @@
+import Messages
 import StateMachine
 import Testing
 import Units
@@ -55,18 +56,71 @@ import Units
   }
 
   @Test(arguments: [TimeSpan.hours(720), .hours(-720)])
-  func schedulesKeepTimeIfAllClocksJumpAndTheLeaderRestarts(jump: TimeSpan) throws {
+  func noRunIsEarlyOrLostIfAllClocksJumpAndTheLeaderRestarts(jump: TimeSpan) throws {
     let simulation = cluster()
+    let jumped = NodeClock.start + (simulation.now - .zero)
+    func expectRuns(skew: TimeSpan) throws {
+      let schedule = try Self.schedule(of: simulation)
+      #expect(schedule.missed == 0)
+      guard skew > .zero else { return try expectSchedule(of: simulation) }
+      #expect(schedule.decided < jumped + .milliseconds(200))
+    }
     for skew in [jump, .zero] {
       for node in simulation.nodes { node.clock.skew = skew }
       simulation.advance(by: .seconds(3))
-      try expectSchedule(of: simulation)
+      try expectRuns(skew: skew)
       let leader = try #require(simulation.leader)
       simulation.kill(leader)
       simulation.start(leader)
       simulation.advance(by: .seconds(6))
-      try expectSchedule(of: simulation)
+      try expectRuns(skew: skew)
     }
+  }
+
+  private static func schedule(of simulation: Simulation) throws -> ScheduleState {
+    let leader = try #require(simulation.leader)
+    return try #require(simulation.nodes[leader].replica?.machine.allSchedules.first)
+  }
+
+  /// Node 0 stands for the leader. The schedule's lateness is one minute.
+  @Test(
+    arguments: [
+      ([0], 3_600, false), ([1], 3_600, false), ([0, 1], 3_600, true), ([1, 2], 3_600, true),
+      ([0, 1, 2], 45, false), ([0, 1, 2], 90, true),
+    ] as [([Int], Int64, Bool)])
+  func runsAreHeldOnlyIfAMajorityJumpsPastTheirLateness(
+    jumping: [Int], seconds: Int64, isHeld: Bool
+  ) throws {
+    let simulation = cluster()
+    let leader = try #require(simulation.leader)
+    for node in jumping { simulation.nodes[(leader + node) % 3].clock.skew = .seconds(seconds) }
+    simulation.advance(by: .milliseconds(200))
+    let before = try Self.schedule(of: simulation).fired
+    simulation.advance(by: .seconds(3))
+    #expect(try Self.schedule(of: simulation).fired - before == (isHeld ? 0 : 3))
+    #expect(simulation.leader == leader && simulation.violation == nil)
+  }
+
+  /// One node has a run in 20 seconds that must not be made up, and its clock jumps. The outcome
+  /// is the same as without the guard, unless the jump is taken back in time.
+  @Test(
+    arguments: [
+      (28_800, nil, false), (100, nil, false), (70, nil, true), (28_800, 50, true),
+    ] as [(Int64, Int64?, Bool)])
+  func guardStartsNoRunThatTheJumpHasSkipped(jump: Int64, undoneAfter: Int64?, runs: Bool) throws {
+    let leader = SoloLeader()
+    var schedule = Schedule(name: "once", job: "work")
+    schedule.timing = .atTime(NodeClock.start + (leader.now - .zero) + .seconds(20))
+    schedule.catchUp = .nothing
+    try leader.call(
+      Command(
+        CommandHeader(.createSchedule), body: CreateScheduleRequest(schedule: schedule).encoded()))
+    leader.skew = .seconds(jump)
+    leader.wait(.seconds(undoneAfter ?? min(jump, 660)))
+    if undoneAfter != nil { leader.skew = .zero }
+    leader.wait(.seconds(5))
+    let state = try #require(leader.replica.machine.allSchedules.first)
+    #expect([state.fired, state.missed] == (runs ? [1, 0] : [0, 1]))
   }
 
   @Test func confirmationMovesTheTimeBothWaysWhileEntriesAreInFlight() throws {

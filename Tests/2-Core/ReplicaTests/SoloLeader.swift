@@ -21,6 +21,8 @@ final class SoloLeader {
   var onTurn: (() -> Void)?
   /// The time that passes before a turn that yielded is continued.
   var yieldTime = TimeSpan.zero
+  /// The offset of the system clock.
+  var skew = TimeSpan.zero
 
   private let sync: TimeSpan
   private var alarm = Monotonic.distantFuture
@@ -49,7 +51,7 @@ final class SoloLeader {
 
   /// An input that shares a turn with the next ones.
   func step(_ input: ReplicaInput) {
-    replica.step(input, now: now, clock: NodeClock.start + (now - .zero), into: &effects)
+    replica.step(input, now: now, clock: NodeClock.start + (now - .zero) + skew, into: &effects)
   }
 
   func turn(_ inputs: ReplicaInput...) {

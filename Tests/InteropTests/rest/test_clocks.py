@@ -1,7 +1,9 @@
 """Confirming the time of real nodes whose clocks have jumped."""
 
 import glob
+import http.server
 import json
+import threading
 import unittest
 
 from nodes import Cluster, eventually
@@ -40,6 +42,33 @@ class Clocks(unittest.TestCase):
         with self.assertRaisesRegex(AssertionError, "differ or cannot be read"):
             cluster.ctl("cluster", "confirm-time", "--yes")
         eventually("the warning after the command", is_ignored)
+
+    def test_an_ignored_jump_does_not_stop_the_heartbeat(self):
+        beats = []
+
+        class Monitor(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                beats.append(self.path)
+                self.send_response(204)
+                self.end_headers()
+
+            def log_message(self, *_):
+                pass
+
+        monitor = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Monitor))
+        threading.Thread(target=monitor.serve_forever, daemon=True).start()
+        self.addCleanup(monitor.shutdown)
+        cluster = self.enterContext(Cluster(1, "--workers", 0))
+        set_clock(cluster.nodes["n1"], "+0")
+        cluster.start()
+        set_clock(cluster.nodes["n1"], "+45")
+        eventually(
+            "the warning",
+            lambda: "has jumped forward" in cluster.ctl("status", "-o", "json", statuses=[0, 1]),
+        )
+        url = f"http://127.0.0.1:{monitor.server_port}/beat"
+        cluster.ctl("notification", "setup", "--allow", "127.0.0.1", "--heartbeat-url", url)
+        eventually("a heartbeat", lambda: beats)
 
     def test_the_way_back(self):
         cluster = self.enterContext(Cluster(1, "--workers", 0))

@@ -74,7 +74,7 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var listWait = TimeSpan.seconds(8)
   /// A member that is silent for this long may be replaced by a node with its name.
   public var replaceAfter = TimeSpan.seconds(10)
-  /// The maximum difference between the leader's clock and the median of the voters' clocks.
+  /// The maximum difference between the leader's clock and the time that a majority confirms.
   public var clockTolerance = TimeSpan.milliseconds(500)
   /// Whether a large jump of the system clock is ignored at first. See `ClockGuard`.
   public var guardsClock = true
@@ -117,7 +117,7 @@ public struct ReplicaStatus: Hashable, Sendable {
   /// The stamped time of the last entry applied.
   public var time: Instant
   public var digest: Hash128
-  /// The leader's clock minus the median of the voters' clocks. Nil unless this node is the leader
+  /// The leader's clock minus the time that a majority confirms. Nil unless this node is the leader
   /// and has enough samples.
   public var clockOffset: TimeSpan?
   /// The number of pending calls.

@@ -91,11 +91,10 @@ extension Replica {
     // Nothing in the queue will ever be proposed.
     if digests.isDisputed { return dropQueue(failure(Replica.disputed)) }
     guard leadership.isReady else { return }
-    // The cluster's very first stamp must come from a clock. An entry stamped near the epoch would
-    // immediately count as old, so its idempotency key would be forgotten and its events trimmed. A
-    // round of heartbeats delivers the clocks of a majority.
-    guard leadership.reading != nil || machine.time > .epoch || proposals.lastStamp > .epoch else {
-      return
+    // Without a reading, an entry gets the previous stamp, from which a delay would end early. Near
+    // the epoch, its idempotency key would also be forgotten at once, and its events trimmed.
+    if leadership.reading == nil {
+      guard !areClocksSettling, max(machine.time, proposals.lastStamp) > .epoch else { return }
     }
     releaseNewWork()
     let term = leadership.term

@@ -1,11 +1,18 @@
+import Raft
 import Units
 
-/// The cluster's time as the leader determines it. This is the leader's own clock if that is close
-/// to the lower median of the voters' clocks, and otherwise that median.
+/// The cluster's time as the leader determines it. The *confirmed time* is the latest time that the
+/// clocks of a majority of all voters have reached. The leader uses its own clock if that is close
+/// to the confirmed time, and otherwise the confirmed time.
 struct LeaderClock: Sendable {
+  /// How long a new leader waits for missing clocks that could change the confirmed time.
+  static var settlingTime: TimeSpan { .milliseconds(500) }
+
   private struct Sample: Sendable {
     var node: NodeID
     var clock: Instant
+    /// Nil if the voter's release does not report its system clock.
+    var system: Instant?
     var taken: Monotonic
     /// The length of the period within which the voter read its clock.
     var uncertainty: TimeSpan
@@ -14,16 +21,21 @@ struct LeaderClock: Sendable {
   private var samples: [Sample] = []
   /// The time since which this node's clock has been continuously wrong.
   private(set) var offSince: Monotonic?
-
-  init() {}
+  /// A forward jump that a majority of the system clocks has made, but that their guards still
+  /// ignore. `end` is the time that those clocks showed when this leader noticed the jump.
+  private(set) var jump: (size: TimeSpan, end: Instant)?
+  /// Used only by an injected bug (`ReplicaMutations.ignoresMissingClocks`).
+  var ignoresMissing = false
 
   /// Records a voter's clock. It was read between `sentAt` and `now`, and is assumed to have been
   /// read halfway between them.
-  mutating func record(_ clock: Instant, of node: NodeID, sentAt: Monotonic, now: Monotonic) {
-    let roundTrip = max(.zero, now - sentAt)
+  mutating func record(_ response: HeartbeatResponse, of node: NodeID, now: Monotonic) {
+    let roundTrip = max(.zero, now - response.sentAt)
+    let delay = TimeSpan(microseconds: roundTrip.microseconds / 2)
     let sample = Sample(
-      node: node, clock: clock + TimeSpan(microseconds: roundTrip.microseconds / 2), taken: now,
-      uncertainty: max(roundTrip, sentAt - now))
+      node: node, clock: response.clock + delay,
+      system: response.systemClock == .epoch ? nil : response.systemClock + delay, taken: now,
+      uncertainty: max(roundTrip, response.sentAt - now))
     if let index = samples.firstIndex(where: { $0.node == node }) {
       samples[index] = sample
     } else {
@@ -50,7 +62,7 @@ struct LeaderClock: Sendable {
   struct Reading: Hashable, Sendable {
     /// The time to stamp entries with.
     var time: Instant
-    /// This node's clock minus the median.
+    /// This node's clock minus the confirmed time.
     var offset: TimeSpan
     /// Whether this node's clock can be trusted.
     var isRight: Bool
@@ -58,30 +70,63 @@ struct LeaderClock: Sendable {
 
   /// Compares the clocks. Returns nil unless there are recent samples from a majority of the
   /// voters, including this node.
+  ///
+  /// - Parameter isSettling: Whether to return nil as well if the missing clocks could matter.
   mutating func read(
-    own: NodeID, clock: Instant, voters: [NodeID], now: Monotonic, tolerance: TimeSpan,
-    age: TimeSpan
+    own: (node: NodeID, clock: Instant, system: Instant), configuration: Configuration,
+    now: Monotonic, isSettling: Bool, tolerance: TimeSpan, age: TimeSpan
   ) -> Reading? {
-    var clocks: [Instant] = []
-    clocks.reserveCapacity(voters.count)
-    for voter in voters {
-      if voter == own {
-        clocks.append(clock)
-      } else if let clock = time(of: voter, now: now, age: age) {
-        clocks.append(clock)
+    let maxSpread = isSettling ? tolerance : nil
+    let confirmed = confirmedTime(configuration, maxSpread) {
+      $0 == own.node ? own.clock : time(of: $0, now: now, age: age)
+    }
+    guard let confirmed else { return nil }
+    var unguarded = confirmed
+    if own.system > own.clock || samples.contains(where: { $0.system ?? .epoch > $0.clock }) {
+      // A voter that does not report its system clock cannot refute this node's jump.
+      let system = confirmedTime(configuration, maxSpread) { voter in
+        if voter == own.node { return own.system }
+        return sample(of: voter, now: now, age: age).map {
+          ($0.system ?? $0.clock + (own.system - own.clock)) + (now - $0.taken)
+        }
       }
+      guard let system else { return nil }
+      unguarded = system
     }
-    guard clocks.count > voters.count / 2 else { return nil }
-    clocks.sort()
-    let median = clocks[(clocks.count - 1) / 2]
-    let offset = clock - median
+    let size = unguarded - confirmed
+    if size <= tolerance {
+      jump = nil
+    } else if jump.map({ max(size, $0.size) - min(size, $0.size) > ClockGuard.maxJump }) ?? true {
+      jump = (size, unguarded)
+    }
+    let offset = own.clock - confirmed
     let isRight = offset <= tolerance && TimeSpan.zero - offset <= tolerance
-    if isRight {
-      offSince = nil
-    } else if offSince == nil {
-      offSince = now
+    offSince = isRight ? nil : offSince ?? now
+    return Reading(time: isRight ? own.clock : confirmed, offset: offset, isRight: isRight)
+  }
+
+  /// Returns the latest time that a majority of the voters has reached, and of the outgoing voters
+  /// too. A missing clock counts as the earliest one, so a minority can never advance the time.
+  ///
+  /// - Parameter maxSpread: Returns nil if the missing clocks could add more than this.
+  private func confirmedTime(
+    _ configuration: Configuration, _ maxSpread: TimeSpan?, clock: (NodeID) -> Instant?
+  ) -> Instant? {
+    func confirmed(by voters: [Member]) -> Instant? {
+      var clocks: [Instant] = []
+      clocks.reserveCapacity(voters.count)
+      for voter in voters { if let time = clock(voter.id) { clocks.append(time) } }
+      let majority = voters.count / 2 + 1
+      guard clocks.count >= majority else { return nil }
+      clocks.sort()
+      if ignoresMissing { return clocks[(clocks.count - 1) / 2] }
+      let (earliest, latest) = (clocks[clocks.count - majority], clocks[voters.count - majority])
+      if let maxSpread, latest - earliest > maxSpread { return nil }
+      return earliest
     }
-    return Reading(time: isRight ? clock : median, offset: offset, isRight: isRight)
+    guard let time = confirmed(by: configuration.voters) else { return nil }
+    return configuration.isJoint
+      ? confirmed(by: configuration.outgoing).map { min($0, time) } : time
   }
 
   /// Returns the absolute difference between a voter's clock and `time`, or nil if there is no
@@ -94,9 +139,10 @@ struct LeaderClock: Sendable {
 
   /// Estimates the voter's clock at `now`. Returns nil if there is no recent sample.
   func time(of voter: NodeID, now: Monotonic, age: TimeSpan) -> Instant? {
-    guard let sample = samples.first(where: { $0.node == voter }), now < sample.taken + age else {
-      return nil
-    }
-    return sample.clock + (now - sample.taken)
+    sample(of: voter, now: now, age: age).map { $0.clock + (now - $0.taken) }
+  }
+
+  private func sample(of voter: NodeID, now: Monotonic, age: TimeSpan) -> Sample? {
+    samples.first { $0.node == voter && now < $0.taken + age }
   }
 }

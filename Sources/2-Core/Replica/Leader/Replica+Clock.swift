@@ -15,8 +15,8 @@ extension Replica {
 
   package func clockProblem(_ system: Instant, now: Monotonic) -> ClockProblem? {
     let own = time(system, now: now)
-    if own != system { return .jumped(system - own) }
-    return machine.time - own > ClockGuard.maxJump ? .clusterAhead(machine.time - own) : nil
+    if machine.time - own > ClockGuard.maxJump { return .clusterAhead(machine.time - own) }
+    return own == system ? nil : .jumped(system - own)
   }
 
   /// Called after a `ConfirmTimeCommand` is applied, which may have set the cluster's time back.
@@ -36,10 +36,13 @@ extension Replica {
     }
   }
 
+  /// Whether this leader is so new that the clocks of distant voters may still be on their way.
+  var areClocksSettling: Bool { now < leadership.since + LeaderClock.settlingTime }
+
   func read(_ clock: inout LeaderClock) -> LeaderClock.Reading? {
     clock.read(
-      own: identity.node, clock: self.clock,
-      voters: raft.configuration.configuration.voters.map(\.id), now: now,
+      own: (identity.node, self.clock, systemClock),
+      configuration: raft.configuration.configuration, now: now, isSettling: areClocksSettling,
       tolerance: limits.clockTolerance, age: limits.clockSampleAge)
   }
 
@@ -55,15 +58,15 @@ extension Replica {
     raftStep(.transferLeadership(to: successor))
   }
 
-  /// Returns the voter with the longest log among those whose clocks are near the median. A voter
+  /// Returns the voter with the longest log among those whose clocks are near `time`. A voter
   /// with a worse disk level is skipped, because it would hand leadership back.
-  private func successor(near median: Instant) -> NodeID? {
+  private func successor(near time: Instant) -> NodeID? {
     // Use half the tolerance, so that a small difference between two measurements does not make the
     // successor find its own clock wrong.
     let maximum = TimeSpan(microseconds: limits.clockTolerance.microseconds / 2)
     let near = raft.peers.filter { peer in
       let distance = leadership.clock.distance(
-        of: peer.id, from: median, now: now, age: limits.clockSampleAge)
+        of: peer.id, from: time, now: now, age: limits.clockSampleAge)
       guard let distance, distance <= maximum else { return false }
       return leadership.level(of: peer.id) ?? .critical <= space.level
         && leadership.clock.hasPreciseSample(of: peer.id, tolerance: limits.clockTolerance)

@@ -11,6 +11,7 @@ extension Replica {
     stopLeading(nil)
     leadership = Leadership(
       term: term, noop: noop, at: now, retention: limits.retentionInterval)
+    leadership.clock.ignoresMissing = mutations.contains(.ignoresMissingClocks)
     proposals.lastStamp = .epoch
     authored?.terms.append(term)
     effects.append(.role(term: term, leader: identity.node, isLeader: true, isReady: false))
@@ -118,18 +119,22 @@ extension Replica {
     let isWaiting = now < leadership.wakeAt && (soonest ?? .distantFuture) > time
     if isWaiting && !machine.hasUncomputedSchedules { return setWakeUp(soonest, time) }
     if now < leadership.wakeAt && !leadership.lastCommands.isEmpty { return }
+    // Held runs stay due, so without a pause they would all be examined in every turn.
+    let (jumpEnd, pauseEnd) = (leadership.clock.jump?.end, now + .milliseconds(100))
+    if jumpEnd != nil, now < leadership.wakeAt, leadership.wakeAt <= pauseEnd { return }
     let fires = reading.isRight && space.bound == .normal
-    let decisions = scheduler.decide(about: machine, now: time, fires: fires)
+    let decisions = scheduler.decide(about: machine, now: time, fires: fires, jumpEnd: jumpEnd)
     guard !decisions.commands.isEmpty else {
       leadership.lastCommands = []
-      return setWakeUp(decisions.wakeUp, time)
+      setWakeUp(decisions.wakeUp, time)
+      if jumpEnd != nil { leadership.wakeAt = max(leadership.wakeAt, pauseEnd) }
+      return
     }
     let isRepeated = decisions.commands == leadership.lastCommands
     // A tick may have to follow a tick, because each handles a bounded number of timers.
     let isTick = decisions.commands.first?.header.kind == .tick
     if isRepeated && !isTick && !mutations.contains(.schedulesAhead) {
-      leadership.lastCommands = decisions.commands
-      leadership.wakeAt = now + .milliseconds(100)
+      leadership.wakeAt = pauseEnd
       leadership.lastCommands.removeAll()
       return
     }

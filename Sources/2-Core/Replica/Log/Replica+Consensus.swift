@@ -38,8 +38,7 @@ extension Replica {
         leadership.progress.followers[message.from, default: .init()].record(response)
       }
       if response.clock != .epoch, message.term == raft.term {
-        leadership.clock.record(
-          response.clock, of: message.from, sentAt: response.sentAt, now: now)
+        leadership.clock.record(response, of: message.from, now: now)
       }
     case .heartbeat(let heartbeat) where message.term >= raft.term:
       progress.cutOffIn = heartbeat.isCutOff ? message.term : nil
@@ -90,7 +89,7 @@ extension Replica {
   private mutating func send(_ message: Message) {
     switch message.body {
     case .heartbeatResponse(var response):
-      response.clock = clock
+      (response.clock, response.systemClock) = (clock, systemClock)
       response.disk = space.level
       response.health = progress.health
       var message = message

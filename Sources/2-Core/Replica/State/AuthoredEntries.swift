@@ -30,7 +30,7 @@ extension Replica {
 
   package var commitIndex: LogIndex { committed.index }
 
-  /// Returns a voter's clock minus the median of the voters' clocks. Returns nil unless this node
+  /// Returns a voter's clock minus the time that a majority confirms. Returns nil unless this node
   /// is the leader and knows both.
   package func clockOffset(of voter: NodeID) -> TimeSpan? {
     var clocks = leadership.clock

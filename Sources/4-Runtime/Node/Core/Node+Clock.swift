@@ -12,16 +12,20 @@ extension Node {
     return replicaBox?.read { $0.time(system, now: now) } ?? system
   }
 
-  /// Whether this node leads, and its clock agrees with the median of the voters' clocks.
+  /// Whether this node leads, and its clock agrees with the time that a majority confirms.
   public var isClockAgreed: Bool {
     guard let offset = replicaBox?.status.clockOffset else { return false }
     return max(offset, .zero - offset) <= options.replica.clockTolerance
   }
 
-  /// Whether this node's clock is known to disagree with the cluster's time or with the voters' clocks.
-  public var isClockWrong: Bool {
-    clockProblem != nil || (replicaBox?.status.clockOffset != nil && !isClockAgreed)
+  /// Whether `wallClock` is known to disagree with the cluster's time or with the voters' clocks.
+  public var isTimeWrong: Bool {
+    if case .clusterAhead? = clockProblem { return true }
+    return replicaBox?.status.clockOffset != nil && !isClockAgreed
   }
+
+  /// Like `isTimeWrong`, but also true while the clock guard ignores a jump.
+  public var isClockWrong: Bool { clockProblem != nil || isTimeWrong }
 
   private var clockProblem: ClockProblem? {
     let (system, now) = (Clock.now, Clock.monotonic)
@@ -48,7 +52,8 @@ extension Node {
         .clockJumped,
         """
         the clock of \(options.name) has jumped \(jump > .zero ? "forward" : "back") by \
-        \(Node.rounded(jump)), which the node ignores for up to 11 minutes
+        \(Node.rounded(jump)), which the node ignores for up to 11 minutes\
+        \(jump > .zero ? ", so scheduled runs may be held" : "")
         """
       )
     case .clusterAhead(let distance):

@@ -49,7 +49,7 @@ final class Heartbeat {
 
   /// Returns whether the request must be withheld, and records the reason if it is new.
   private func withhold(_ settings: NoticeSettings) -> Bool {
-    let (now, isDiskLow, isClockWrong) = (node.wallClock, node.isShortOfSpace, node.isClockWrong)
+    let (now, isDiskLow, isClockWrong) = (node.wallClock, node.isShortOfSpace, node.isTimeWrong)
     let reason: String? = node.readMachine {
       $0.heartbeatObstacle(at: now, isDiskLow: isDiskLow, isClockWrong: isClockWrong)?.reason
     }

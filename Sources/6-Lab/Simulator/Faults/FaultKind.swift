@@ -71,6 +71,9 @@ public enum FaultKind: Int, CaseIterable, Sendable {
   /// A pulse arrives up to two seconds late.
   case latePulse
 
+  /// A minority of the initial nodes has clocks that are hours off, and other nodes are far away.
+  case wrongClocks
+
   // Only liveness runs have these faults, and they never end.
   /// Links drop packets above 1,400 bytes, as with a wrong MTU.
   case lostLargePackets

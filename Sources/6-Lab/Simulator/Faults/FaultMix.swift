@@ -183,6 +183,7 @@ extension FaultMix {
     case .kill, .powerLoss, .loss, .reordering, .tornSector: 60
     case .syncError, .fullDisk, .blackout, .wipe, .readError, .clockJump, .foreigner: 20
     case .busyLoop, .hungLoop, .stuckConnection, .latePulse: 20
+    case .wrongClocks: 10
     default: 33
     }
   }
@@ -203,7 +204,7 @@ extension FaultMix {
     case .falseSuspicion: 5...60
     case .skew: 1...1_000
     case .drift: 1...1_000
-    case .clockJump: 1...20
+    case .clockJump, .wrongClocks: 1...20
     case .slowSync, .stall: 5...30
     case .syncError, .fullDisk, .readError: 1...10
     case .tornSector: 100...1_000

@@ -170,6 +170,19 @@ extension Simulation {
       "the clock of \(nodes[index].name) jumps to an offset of \(nodes[index].clock.skew)", now)
   }
 
+  /// Gives the largest minority wrong clocks. As many right clocks reach a new leader late, so that
+  /// the wrong ones are most of the first clocks that it hears.
+  func misadjustClocks() {
+    report.count(.wrongClocks)
+    let offset = TimeSpan.hours(random.faults.happens(700) ? 3 : -3)
+    for index in 0..<(nodes.count - 1) / 2 {
+      nodes[index].clock.skew = offset
+      for other in nodes.indices {
+        network.slow(nodes.count - 1 - index, other, until: .distantFuture)
+      }
+    }
+  }
+
   // MARK: Disk
 
   private func injectDiskFaults(_ index: Int) {

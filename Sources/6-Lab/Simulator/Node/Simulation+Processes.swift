@@ -25,6 +25,7 @@ extension Simulation {
           id: member.id, incarnation: member.incarnation, name: "node\(member.id.rawValue)",
           disk: disk))
     }
+    if mix.rate(.wrongClocks) > 0 { misadjustClocks() }
     for position in nodes.indices { boot(position) }
     queue.add(.injectFaults, at: now + .milliseconds(800))
     if mix.recordsMembers { queue.add(.recordMembers, at: now + .milliseconds(400)) }

@@ -28,6 +28,11 @@ struct Oracle {
   /// The newest machine version that has been in effect on any node.
   var version = StateMachine.firstVersion
 
+  // Time.
+  /// The nodes whose clocks have ever been far ahead, and whether they were ever most of the voters.
+  var earlyClocks: Set<NodeID> = []
+  var hadEarlyMajority = false
+
   private struct Ballot: Hashable {
     let voter: NodeID
     let incarnation: Incarnation

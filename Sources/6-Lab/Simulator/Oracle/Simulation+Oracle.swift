@@ -1,3 +1,4 @@
+import Raft
 import Replica
 import StateMachine
 import Units
@@ -15,6 +16,24 @@ extension Simulation {
     }
     node.summary = after
     node.commitBefore = before.commit
+    checkTime(node, replicaBox)
+  }
+
+  /// Checks that the cluster's time stays near the true time, unless the clocks of most voters of
+  /// some leader have been ahead. The margin allows for samples that long delays have distorted.
+  private func checkTime(_ node: SimulatedNode, _ replicaBox: ReplicaBox) {
+    if node.clock.skew > .minutes(1) { oracle.earlyClocks.insert(node.id) }
+    guard !oracle.earlyClocks.isEmpty, !oracle.hadEarlyMajority, node.summary?.role == .leader
+    else { return }
+    let (time, voters) = replicaBox.read {
+      ($0.machine.time, $0.raft.configuration.configuration.voters)
+    }
+    let lead = time - (NodeClock.start + (now - .zero))
+    if 2 * voters.count(where: { oracle.earlyClocks.contains($0.id) }) > voters.count {
+      oracle.hadEarlyMajority = true
+    } else if lead > .minutes(2) {
+      fail("a minority of the clocks has moved the time of \(node.id) ahead by \(lead)")
+    }
   }
 
   /// Called after every turn of a node.

@@ -8,13 +8,15 @@ extension StateMachine {
   }
 
   /// Returns at most `limit` schedules whose next time has arrived, most overdue first.
-  public func dueSchedules(at now: Instant, limit: Int = 1_000) -> [ScheduleState] {
+  public func dueSchedules(
+    at now: Instant, limit: Int = 1_000, where isIncluded: (ScheduleState) -> Bool = { _ in true }
+  ) -> [ScheduleState] {
     var found: [ScheduleState] = []
     var last = RecordID.none
     schedules.due.walk(to: now) { item in
       if item.id != last, schedules.isLive(item), let state = schedule(item.id) {
         last = item.id
-        found.append(state)
+        if isIncluded(state) { found.append(state) }
       }
       return found.count < limit
     }
