@@ -510,6 +510,7 @@ MEMBERS: list[Case] = [
     ("ClusterService.AddMember", "FIELD_INVALID", {"name": "n9", "address": "nowhere"}),
     ("ClusterService.AddMember", "ALREADY_EXISTS|CHANGE_IN_PROGRESS", {"name": "n1", "address": "$n2"}),
     ("ClusterService.PromoteMember", "MEMBER_UNKNOWN", {"member": "n9"}),
+    ("ClusterService.MoveMember", "MEMBER_UNKNOWN|UNIMPLEMENTED", {"member": "n9", "address": "$n2"}),
     ("ClusterService.RemoveMember", "MEMBER_UNKNOWN", {"member": "n9"}),
     ("ClusterService.RemoveMember", "VERSION_MISMATCH|CHANGE_IN_PROGRESS", {
         "member": "n3", "expected_configuration_index": 999999999}),

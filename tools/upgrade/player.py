@@ -27,6 +27,7 @@ UNKEYED = {
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
     "ClusterService.ConfirmTime",
+    "ClusterService.MoveMember",
     "MaintenanceService.SetLogLevel",
     "MaintenanceService.Compact",
 }

@@ -31,6 +31,15 @@ extension ClusterService {
         }
       }
     }
+    node.serve(into: &router, Method.moveMember, .leader) { call in
+      perform(call) { () throws(Failure) in
+        let request = try MoveMemberRequest(decoding: call.request)
+        let (id, address) = (try member(request.member), try check(address: request.address))
+        return RequestedChange(.move(id, to: address), 0, request.validateOnly) {
+          (clusterMember(id) ?? ClusterMember(id: id.rawValue)).encoded()
+        }
+      }
+    }
     node.serve(into: &router, Method.removeMember, .leader) { call in
       perform(call) { () throws(Failure) in
         let request = try RemoveMemberRequest(decoding: call.request)
@@ -112,16 +121,19 @@ extension ClusterService {
     switch change {
     case .announce(let name, let address, _): "\(name) address=\(address)"
     case .promote(let id), .remove(let id): name(of: id)
+    case .move(let id, let address): "\(name(of: id)) address=\(address)"
     case .replace(let old, let new, let address): "\(name(of: old)) by=\(new) address=\(address)"
     }
   }
 
-  private func check(address: String) throws(Failure) {
-    guard let address = Address(address), address.port > 0 else {
+  @discardableResult
+  private func check(address: String) throws(Failure) -> Address {
+    guard let parsed = Address(address), parsed.port > 0, address.utf8.count <= 255 else {
       throw .field(
         "address", .fieldInvalid,
         "invalid address '\(address.prefix(80))': use host:port, such as 10.0.0.4:7600")
     }
+    return parsed
   }
 
   /// Returns the new member's address: the one in the request, or else the one that the cluster

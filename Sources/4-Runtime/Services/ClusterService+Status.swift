@@ -87,7 +87,7 @@ extension ClusterService {
       let text =
         """
         \(member.name) (\(member.version)) is running, but the leader \(status.leader) receives \
-        no messages from it: check the log of \(member.name), and its network for a wrong MTU
+        no messages from it: check the log of \(member.name), and that it can reach the leader
         """
       status.codedWarnings.append(Warning(.memberSilent, about: member.name, message: text))
     }

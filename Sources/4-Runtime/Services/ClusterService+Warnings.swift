@@ -44,6 +44,9 @@ extension ClusterService {
     }
     // A node without TLS reports this too, because the other member may accept only TLS.
     for member in own.members {
+      if let move = member.move {
+        warn(.memberMoved, about: [name(of: member.id)], "\(move.problem): \(move.remedy)")
+      }
       guard let why = member.connectFailure else { continue }
       let other = name(of: member.id)
       warn(.memberUnreachable, about: [other], "\(ownName) cannot connect to \(other): \(why)")

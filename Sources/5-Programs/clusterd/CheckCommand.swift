@@ -73,6 +73,7 @@ struct CheckCommand: AsyncParsableCommand {
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }
     try check.checkData()
+    if let move = check.move { Daemon.warn("\(move.problem): \(move.remedy)") }
     if settings.options.workerSlots > 0 { try settings.worker.checkHost() }
     let holder = check.holder
     if let holder, beforeStart { throw holder }

@@ -124,6 +124,23 @@ import Units
     expect(["n1/quorum bad"], saying: "not joined a cluster") { $0.members = [] }
   }
 
+  @Test func learnerThatIsCutOffReportsNoLostQuorum() {
+    expect(["n1/quorum warning", "n2/member bad", "n3/member bad"], saying: "cannot confirm") {
+      $0.members[0].isVoter = false
+      for index in 1...2 { $0.members[index].report = nil }
+    }
+    // A new learner's configuration does not contain the learner itself yet.
+    expect(["n1/quorum warning", "n2/member bad"], saying: "cannot confirm") {
+      $0.members = [Facts.Member(name: "n2")]
+    }
+  }
+
+  @Test func lateEntriesAreNotBlamedOnAnUnobservedCause() {
+    expect(["/quorum warning", "n3/progress bad"], saying: "the cause is unknown") {
+      $0.members[2].impairment = .replication
+    }
+  }
+
   @Test func impairedVotersAndStallsFailTheProgressCheck() {
     expect(["/quorum warning", "n3/progress bad"], saying: "check the disk of n3") {
       $0.members[2].impairment = .stateRead

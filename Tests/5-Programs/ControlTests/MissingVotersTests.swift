@@ -36,6 +36,18 @@ import Testing
     #expect(problem.status == .tryAgain && problem.excerpt.isEmpty)
   }
 
+  /// The newcomer is first a learner, and then a voter beside the member that it replaces.
+  @Test(arguments: [false, true]) func waitLastsUntilAReplacedMemberHasLeft(isJoint: Bool) {
+    var status = MissingVotersTests.status(
+      isJoint ? ["n1", "n2", "n3!", "n4"] : ["n1", "n2", "n3", "(n4)"])
+    status.members[2].id = 3
+    if isJoint { status.members[2].role = .leaving } else { status.members[3].replaces = 3 }
+    #expect(!MissingVoters.isSatisfied(status, wanted: 3))
+    let problem = MissingVoters.problem(status, wanted: 3, after: "30s")
+    #expect(problem.message.hasSuffix("n3 is still being replaced or removed"))
+    #expect(MissingVoters.isSatisfied(MissingVotersTests.status(["n1", "n2", "n4"]), wanted: 3))
+  }
+
   @Test func votersWithoutALeaderAreNotEnough() {
     let status = MissingVotersTests.status(["n1", "n2", "n3"], leader: "")
     #expect(

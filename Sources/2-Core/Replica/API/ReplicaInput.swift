@@ -209,13 +209,15 @@ public struct MembershipChange: Hashable, Sendable {
     /// The newcomer replaces `old` automatically once it has joined and caught up. The newcomer's
     /// name identifies either an existing learner or a node that this change announces.
     case replace(old: NodeID, newcomer: Announcement)
+    /// Records a member's new address. The caller has checked that the member runs there.
+    case move(NodeID, to: String)
 
     /// The node that this change removes, which may be a voter.
     var leavingVoter: NodeID? {
       switch self {
       case .remove(let node): node
       case .replace(let old, _): old
-      case .announce, .promote: nil
+      case .announce, .promote, .move: nil
       }
     }
   }

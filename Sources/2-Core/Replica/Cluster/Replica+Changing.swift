@@ -85,6 +85,7 @@ extension Replica {
     case .replace(let old, let newcomer): return isInProgress(old, newcomer)
     case .announce(let newcomer):
       return member(named: newcomer.name).map { $0.address == newcomer.address } ?? false
+    case .move(let node, let address): return members.member(node)?.address == address
     case .promote: return false
     }
   }
@@ -110,7 +111,20 @@ extension Replica {
     case .remove(let node): try removal(of: node, since)
     case .announce(let newcomer): .record(try record(for: newcomer, replaces: nil))
     case .replace(let old, let newcomer): try replacement(of: old, newcomer, since)
+    case .move(let node, let address): try move(of: node, to: address)
     }
+  }
+
+  /// The voters stay the same, so the change is a single entry.
+  private func move(of node: NodeID, to address: String) throws(Failure) -> Plan {
+    try Replica.check(address: address)
+    guard members.member(node) != nil else { throw unknown(node, "member") }
+    var (voters, learners) = (members.voters, members.learners)
+    for index in voters.indices where voters[index].id == node { voters[index].address = address }
+    for index in learners.indices where learners[index].member.id == node {
+      learners[index].member.address = address
+    }
+    return .members(voters: voters, learners: learners)
   }
 
   private func promotion(of node: NodeID) throws(Failure) -> Plan {

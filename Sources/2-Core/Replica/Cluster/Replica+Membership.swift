@@ -241,14 +241,21 @@ extension Replica {
   /// The maximum number of records of former members to keep.
   private static let formerMemberLimit = 256
 
-  /// Marks the records of former members as gone, and deletes the oldest of them beyond
-  /// `formerMemberLimit`.
+  /// Copies changed addresses into the members' records, marks the records of former members as
+  /// gone, and deletes the oldest of them beyond `formerMemberLimit`.
   private mutating func cleanUpRecords() {
     guard !leadership.tasksInProgress.contains(.members), !members.isJoint,
       raft.configuration.index <= raft.commitIndex,
       leadership.keptRecords?.index != raft.configuration.index
         || leadership.keptRecords?.records != machine.allMembers
     else { return }
+    for var record in machine.allMembers {
+      guard let member = members.member(record.node), member.address != record.address else {
+        continue
+      }
+      record.address = member.address
+      return proposeRecord(record, .members)
+    }
     let left = machine.allMembers.first {
       !$0.isAnnounced && !$0.isGone && members.member($0.node) == nil
     }

@@ -1,4 +1,5 @@
 public import Certificates
+public import GRPC
 public import Messages
 public import Units
 
@@ -131,6 +132,7 @@ public struct MemberStatus: Hashable, Sendable {
   public var impairment = ClusterMember.Impairment.unspecified
   /// On the leader: the estimated time until the member has its snapshot or, after that, has caught up.
   public var remaining: TimeSpan?
+  public var move: MovedMember?
 }
 
 /// A membership change. Only one can be in progress, and others are rejected with
@@ -146,4 +148,6 @@ public enum MemberChange: Hashable, Sendable {
   /// Replaces `old` by the node `name`, which is a learner or will join from `address`. The
   /// replacement takes over automatically once it has caught up.
   case replace(old: NodeID, name: String, address: String)
+  /// Records a member's new address. Rejected unless the member responds there.
+  case move(NodeID, to: Address)
 }

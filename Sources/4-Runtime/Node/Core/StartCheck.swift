@@ -1,10 +1,13 @@
 import Files
 public import GRPC
 import Glibc
+import Journal
 import Messages
 import NIOCore
+import Raft
 import StateMachine
 import Storage
+import Units
 
 /// Finds problems that would prevent a node from starting, and reports them with the same messages
 /// as a real start. It changes nothing and is safe to use while the node runs. All methods may
@@ -48,6 +51,17 @@ public struct StartCheck: Sendable {
     do {
       try loader.add(Keys.meta, meta)
     } catch { throw OpenState.unsupported(error.message, path + "/state") }
+  }
+
+  /// Compares the address that the node would advertise with the one that its cluster has recorded.
+  public var move: MovedMember? {
+    let (host, port) = (options.listen.host, options.listen.port)
+    let bound = (try? SocketAddress.makeAddressResolvingHost(host, port: port))?.ipAddress
+    let address = options.advertise ?? Address(host: bound ?? host, port: port)
+    guard address.port != 0, let saved = DataDirectory.savedMembership(path: path),
+      let own = Configuration(decoding: saved.configuration)?.member(saved.node)
+    else { return nil }
+    return MovedMember(options.name, at: address, recorded: own.address)
   }
 
   /// The error that a start would fail with because another process has locked the directory, or

@@ -21,7 +21,7 @@ extension ClusterMember.Impairment {
     case .stateWrite: "\(node) cannot write its state to disk in time"
     case .stateRead: "\(node) cannot read its state from disk in time"
     case .eventLoop: "the event loop of \(node) is stalled for much of the time"
-    case .replication: "log entries do not get through between \(node) and other nodes"
+    case .replication: "log entries do not arrive in time between \(node) and other nodes"
     case .unspecified, .unrecognized: "\(node) cannot make progress"
     }
   }
@@ -34,7 +34,8 @@ extension ClusterMember.Impairment {
     case .logSync, .stateRead:
       "check the disk of \(node) (dmesg, iostat -x 1), and replace the node if the disk is failing"
     case .eventLoop: "check the host of \(node) for swapping and CPU starvation (vmstat 1)"
-    case .replication: "check the network of \(node) for packet loss and a wrong MTU"
+    case .replication:
+      "the cause is unknown: check the log of \(node), its load (vmstat 1), and its network"
     case .unspecified, .unrecognized: "check the log of \(node)"
     }
   }

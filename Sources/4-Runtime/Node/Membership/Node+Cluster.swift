@@ -29,11 +29,19 @@ extension Node {
       case .remove(let node): .remove(node)
       case .replace(let old, let name, let address):
         .replace(old: old, newcomer: .init(name: name, address: address))
+      case .move(let node, let address): .move(node, to: address.description)
       }
-    guard case .remove(id) = change, !isDryRun, configuration.configuration.voters.count > 1 else {
+    let begin = { [unowned self] in
       guard let id = reserveCallID(completion, call) else { return }
-      return step(
-        .changeMembers(id, MembershipChange(kind, basedOn: basedOn, isDryRun: isDryRun)))
+      step(.changeMembers(id, MembershipChange(kind, basedOn: basedOn, isDryRun: isDryRun)))
+    }
+    if case .move(let node, let address) = change {
+      return checkMove(of: node, to: address) { failure in
+        if let failure { completion(.failure(failure)) } else { begin() }
+      }
+    }
+    guard case .remove(id) = change, !isDryRun, configuration.configuration.voters.count > 1 else {
+      return begin()
     }
     // The leader itself is being removed. A dry run comes first, so that it does not transfer
     // leadership for a change that would be rejected.
@@ -246,7 +254,7 @@ extension Node {
       since: record?.since ?? .epoch,
       impairment: .init(isSelf ? replica?.impairment : replica?.peerImpairments[member.id]),
       remaining: snapshots.senders[member.id]?.countdown.remaining(at: turn.now)
-        ?? replicaBox?.read { $0.catchUpTime(of: member.id) })
+        ?? replicaBox?.read { $0.catchUpTime(of: member.id) }, move: move(of: member))
   }
 }
 

@@ -148,7 +148,8 @@ extension Node {
       return true
     }
     let answer = Internal.JoinResponse(
-      clusterHigh: cluster.high, clusterLow: cluster.low, node: hasJoined ? id.rawValue : 0)
+      clusterHigh: cluster.high, clusterLow: cluster.low, node: hasJoined ? id.rawValue : 0,
+      address: address.description, addressIndex: addressIndex.rawValue)
     call.respond(answer.encoded(), at: .zero)
     return true
   }

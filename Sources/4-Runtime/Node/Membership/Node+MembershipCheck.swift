@@ -40,7 +40,7 @@ extension Node {
     }
   }
 
-  private func sendJoinRequest(
+  func sendJoinRequest(
     to other: Address, _ request: Bytes, _ completion: @escaping (Reply) -> Void
   ) {
     var connect = ClientOptions()
@@ -118,6 +118,7 @@ extension Node {
       guard let self, end == nil, !isStopping else { return }
       if leaderID == nil, turn.now >= leadership.since + Node.leaderlessTimeout {
         checkMembership()
+        findMovedMembers()
       }
       watchMembership()
     }

@@ -16,17 +16,20 @@ struct Handshake: Hashable, Sendable {
   var to: NodeID
   /// The sender's own address, since the configuration here may not contain the sender yet.
   var address: String
+  /// The sender's `Node.addressIndex`. Zero if it runs release 0.5.0 or older.
+  var addressIndex: LogIndex
   var versions: PeerVersions
 
   init(
     cluster: ClusterID, from: NodeID, incarnation: Incarnation, to: NodeID, address: String,
-    versions: PeerVersions = PeerVersions()
+    addressIndex: LogIndex = .zero, versions: PeerVersions = PeerVersions()
   ) {
     self.cluster = cluster
     self.from = from
     self.incarnation = incarnation
     self.to = to
     self.address = address
+    self.addressIndex = addressIndex
     self.versions = versions
   }
 
@@ -39,6 +42,7 @@ struct Handshake: Hashable, Sendable {
     metadata.add("carillon-incarnation", incarnation.description)
     metadata.add("carillon-to", String(to.rawValue))
     metadata.add("carillon-address", address)
+    metadata.add("carillon-address-index", String(addressIndex.rawValue))
     return metadata
   }
 
@@ -56,7 +60,9 @@ struct Handshake: Hashable, Sendable {
     self.init(
       cluster: ClusterID(high: high.rawValue, low: low.rawValue), from: NodeID(from),
       incarnation: Incarnation(incarnation.rawValue), to: NodeID(to),
-      address: address, versions: versions)
+      address: address,
+      addressIndex: LogIndex(metadata["carillon-address-index"].flatMap { UInt64($0) } ?? 0),
+      versions: versions)
   }
 
   /// Returns the reason why this node rejects the stream, or nil if it accepts it.

@@ -17,14 +17,18 @@ extension Node {
       saveMembership(placed)
       logMembers(placed, records)
     }
+    let oldMove = ownMove
     membership.configuration = placed
     membership.records = records
     pipeline.cachedTrailers = nil
-    for member in placed.configuration.members where member.id != id {
-      guard let address = Address(member.address) else { continue }
-      if let link = peers.link(member.id), link.address == address, !isOutdated(link) { continue }
-      connect(member.id, address)
+    if let move = ownMove, move != oldMove {
+      logger.warning("\(move.problem)", metadata: ["hint": "\(move.remedy)"])
+    } else if oldMove != nil, addressIndex > .zero {
+      logger.notice("the cluster has recorded this node's address, \(address)")
+      // A member that lacks this configuration learns the address from the new handshake.
+      for link in peers.links { link.renewStream() }
     }
+    for member in placed.configuration.members where member.id != id { updateLink(to: member.id) }
     for link in peers.links { removeIfUnknown(link.peer) }
     notifyListeners()
   }
@@ -36,6 +40,7 @@ extension Node {
     guard configuration.configuration.member(peer) == nil, peers.inbound[peer] == nil else {
       return
     }
+    peers.claims[peer] = nil
     peers.remove(peer)
   }
 
@@ -77,7 +82,7 @@ extension Node {
   func handshake(to peer: NodeID) -> Handshake {
     Handshake(
       cluster: cluster, from: id, incarnation: incarnation, to: peer, address: address.description,
-      versions: options.versions)
+      addressIndex: addressIndex, versions: options.versions)
   }
 
   func connect(_ peer: NodeID, _ address: Address) {
@@ -127,7 +132,7 @@ extension Node {
 
   /// Whether a link accepts any node's certificate, because it was created before the peer's record
   /// was known, and can safely be recreated.
-  private func isOutdated(_ link: PeerLink) -> Bool {
+  func isOutdated(_ link: PeerLink) -> Bool {
     tls != nil && link.isUnused && link.expectedName != recordedName(of: link.peer)
   }
 
@@ -222,8 +227,9 @@ extension Node {
     case .success(let checked): handshake = checked
     }
     let peer = handshake.from
-    if let existing = peers.inbound[peer], existing.address != handshake.address,
-      turn.now - existing.lastMessageAt < Peers.aliveTimeout
+    // Of two processes with the same identity, the one that this node sends to has priority.
+    if let existing = peers.alive(peer, at: turn.now), existing.address != handshake.address,
+      peers.link(peer)?.address != Address(handshake.address)
     {
       return refuse(call, handshake, existing)
     }
@@ -235,17 +241,11 @@ extension Node {
     if options.usesPulses { headers.add(Handshake.pulsesHeader, "1") }
     call.sendMetadata(headers)
     call.widenWindow()
-    // A node that is not a known member is reached at the address that it gives, even if it had
-    // another one before.
     let isMember = configuration.configuration.member(peer) != nil
     if isMember { peers.hosts[peer] = Address(call.peer)?.host }
-    if let link = peers.link(peer),
-      isMember || link.address.description == handshake.address
-    {
-      link.reconnect()
-    } else if let address = Address(handshake.address) {
-      connect(peer, address)
-    }
+    peers.claims[peer] = Address(handshake.address).map { ($0, handshake.addressIndex) }
+    updateLink(to: peer)
+    peers.link(peer)?.reconnect()
     call.onMessage { [unowned self] bytes in receive(bytes, from: handshake, call) }
     call.onHalfClose { [unowned self] in
       if peers.inbound[peer]?.call == call {
@@ -268,7 +268,7 @@ extension Node {
   }
 
   /// Rejects a second process with the same identity at another address, which means that a data
-  /// directory was copied. Only the first process is accepted. Otherwise, one process might be
+  /// directory was copied. Only one process is accepted. Otherwise, one process might be
   /// asked for entries that the other acknowledged.
   private func refuse(_ call: ServerCall, _ handshake: Handshake, _ existing: Peers.Inbound) {
     let failure = Failure(

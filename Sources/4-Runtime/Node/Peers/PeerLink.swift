@@ -204,6 +204,9 @@ final class PeerLink {
     callConnections.connect()
   }
 
+  /// Replaces the stream, so that the peer receives the current handshake.
+  func renewStream() { if stream != nil, connection.state == .ready { openStream() } }
+
   private func handle(_ event: ClientConnection.Event) {
     guard !isClosed else { return }
     if isRepeating {

@@ -14,6 +14,8 @@ final class Peers {
     var lastMessageAt: Monotonic
   }
 
+  /// Each node's last statement of its own address, with its `Node.addressIndex`.
+  var claims: [NodeID: (address: Address, index: LogIndex)] = [:]
   /// The newest stream of each node.
   var inbound: [NodeID: Inbound] = [:]
   /// The newest stream of pulses from each node.
@@ -24,13 +26,15 @@ final class Peers {
   /// contain a host name instead.
   var hosts: [NodeID: String] = [:]
 
-  /// A stream on which a message arrived within this time is alive, so its node has not restarted
-  /// elsewhere.
-  static let aliveTimeout = TimeSpan.seconds(1)
-
   init(pulseInterval: TimeSpan) { pulses = PulseThread(interval: pulseInterval) }
 
   func link(_ id: NodeID) -> PeerLink? { links.first { $0.peer == id } }
+
+  /// Returns the node's stream if it has just carried a message, so that the node cannot have
+  /// restarted elsewhere.
+  func alive(_ id: NodeID, at now: Monotonic) -> Inbound? {
+    inbound[id].flatMap { now - $0.lastMessageAt < .seconds(1) ? $0 : nil }
+  }
 
   func add(_ link: PeerLink) {
     remove(link.peer)

@@ -154,7 +154,7 @@ struct Diagnosis {
     var members = own.members.map { member in
       Facts.Member(
         name: node.name(of: member.id), address: member.address,
-        isVoter: member.role == .voter || member.role == .leaving)
+        isVoter: member.role == .voter || member.role == .leaving, move: member.move)
     }
     var leaderStatus: ClusterStatus?
     func learn(from status: ClusterStatus) {

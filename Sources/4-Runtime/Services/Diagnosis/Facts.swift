@@ -22,6 +22,7 @@ struct Facts {
     var isDiskFull = false
     /// The member's impairment, according to the member itself or else to the leader.
     var impairment = ClusterMember.Impairment.unspecified
+    var move: MovedMember?
   }
 
   /// A member's own report of its status.

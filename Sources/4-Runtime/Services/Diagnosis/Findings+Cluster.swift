@@ -1,4 +1,5 @@
 internal import Messages
+internal import Node
 internal import Units
 
 /// Checks that compare the members.
@@ -10,6 +11,8 @@ extension Findings {
   /// By default, a leader keeps 16,384 entries for members that lag behind.
   static let badLag: UInt64 = 16_384
   static let doubtfulLag: UInt64 = 1_000
+
+  var isVoter: Bool { facts.members.contains { $0.name == facts.name && $0.isVoter } }
 
   var quorum: Finding {
     guard !facts.members.isEmpty else {
@@ -33,6 +36,11 @@ extension Findings {
       + (impaired.isEmpty ? "" : " (\(Findings.list(impaired)) impaired)")
     let repair =
       impaired.isEmpty ? nil : "see the progress, disk and lag checks of \(Findings.list(impaired))"
+    if !isVoter, up < majority || facts.leader == nil {
+      return .warning(
+        "\(facts.name) has no vote and sees \(count), so it cannot confirm the quorum",
+        "see the member checks, and the log of \(facts.name)")
+    }
     if up < majority {
       return .bad(
         "\(facts.name) sees \(count), but writes need \(majority)",
@@ -78,6 +86,10 @@ extension Findings {
   }
 
   func presence(of member: Facts.Member) -> Finding {
+    if let move = member.move {
+      return Finding(
+        verdict: member.report == nil ? .bad : .warning, text: move.problem, remedy: move.remedy)
+    }
     guard member.report != nil else {
       return .bad(
         "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",

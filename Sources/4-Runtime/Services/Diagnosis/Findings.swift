@@ -11,8 +11,8 @@ struct Findings {
 
   /// The checks that any member can make.
   var ofCluster: [DiagnoseResponse] {
-    // A node that has not joined a cluster reports only on itself.
-    let cluster = facts.members.isEmpty ? facts.name : ""
+    // A node without a vote may be cut off from a healthy cluster, so it reports only its own view.
+    let cluster = isVoter || quorum.verdict == .good ? "" : facts.name
     var found = [
       quorum.of(cluster, "quorum"), progress?.of("", "progress"),
       version?.of("", "version"), groups?.of("", "cgroups"),

@@ -74,9 +74,7 @@ struct ProgressReport {
       text += ", because the next log entry is not yet on disk at \(Findings.list(behind))"
     }
     return .bad(
-      text,
-      remedyForVoters
-        ?? "check the nodes' logs and disks, and the network for packet loss and a wrong MTU")
+      text, remedyForVoters ?? "the cause is unknown: check the nodes' logs, disks and network")
   }
 
   /// The remedy for the impaired leader, or else for the first impaired voter.

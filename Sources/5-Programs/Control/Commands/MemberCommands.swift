@@ -4,13 +4,14 @@ internal import Units
 
 struct MemberCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "member", abstract: "List, add and remove the nodes of the cluster.",
+    commandName: "member", abstract: "List, add, move and remove the nodes of the cluster.",
     discussion: """
       Refer to a node by its name or by its number, such as '#4'. A change is rejected if it \
       would put the quorum at risk, or if another change is in progress.
       """,
     subcommands: [
-      MemberList.self, MemberAdd.self, MemberReplace.self, MemberPromote.self, MemberRemove.self,
+      MemberList.self, MemberAdd.self, MemberReplace.self, MemberPromote.self, MemberMove.self,
+      MemberRemove.self,
     ],
     defaultSubcommand: MemberList.self, aliases: ["members"])
 }
@@ -30,7 +31,10 @@ struct MemberList: WatchableCommand {
   @OptionGroup var global: GlobalOptions
   @Option(
     help: ArgumentHelp(
-      "Wait until this many voters are up and the cluster has a leader. --timeout limits the wait.",
+      """
+      Wait until this many voters are up, the cluster has a leader, and no member is being \
+      replaced. --timeout limits the wait.
+      """,
       valueName: "n"))
   var waitVoters: UInt32?
 
@@ -52,7 +56,7 @@ struct MemberList: WatchableCommand {
       }
       guard let wanted = waitVoters else { return show(status, cluster.output) }
       let now = TimeText.now()
-      if status.votersUp >= wanted && !status.leader.isEmpty {
+      if MissingVoters.isSatisfied(status, wanted: wanted) {
         let since = votersUpSince ?? now
         votersUpSince = since
         let hasWorkers = status.workers >= status.members.count { $0.up && $0.workers > 0 }
@@ -263,6 +267,35 @@ struct MemberPromote: ClusterCommand {
         progress.show(status)
         try await Task.sleep(for: .milliseconds(200))
       }
+    }
+  }
+}
+
+struct MemberMove: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "move", abstract: "Record the new address of a member.",
+    discussion: """
+      First restart the node at its new address, with its data directory. The change is rejected \
+      unless the leader reaches the node there.
+
+      Examples:
+        clusterctl member move n1 10.0.0.1:7600
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Flag(help: "Check whether the change would be accepted, without making it.") var dryRun = false
+  @Argument(help: "The name or number of the node.") var member: String
+  @Argument(help: ArgumentHelp("The address that the node advertises.", valueName: "host:port"))
+  var address: String
+
+  func run(on cluster: Cluster) async throws {
+    let answer: ClusterMember = try await cluster.change(
+      Methods.ClusterService.moveMember,
+      MoveMemberRequest(member: member, address: address, validateOnly: dryRun))
+    let displayName = MemberText.displayName(answer)
+    if dryRun { return Terminal.print("\(displayName) would move to \(address)") }
+    Printer(format: cluster.output).object(answer, name: answer.name) {
+      ["\(displayName) is now at \(answer.address)"]
     }
   }
 }
