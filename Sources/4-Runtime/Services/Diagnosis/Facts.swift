@@ -83,6 +83,8 @@ struct Facts {
   /// The release of the cluster's time zone data, or nil if the cluster has none.
   var zones: String?
   var workers: [Worker] = []
+  /// Whether `clusterctl member drain` has drained this node's worker, which is now idle.
+  var awaitsRestart = false
   /// The usage of idempotency keys, or nil until the node has joined a cluster.
   var keys: KeyUsage?
   var secretKeys: SecretKeys?

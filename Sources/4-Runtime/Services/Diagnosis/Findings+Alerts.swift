@@ -52,6 +52,11 @@ extension Findings {
       "fix the cause, and the worker resumes by itself; 'clusterctl worker list' shows all workers")
   }
 
+  var restart: Finding? {
+    let remedy = "restart the node, or run 'clusterctl member drain \(facts.name) --undo'"
+    return facts.awaitsRestart ? .warning("the node is drained for a restart", remedy) : nil
+  }
+
   /// Returns nil if the node has no built-in worker, or if that worker passed all of its startup
   /// tests.
   var trial: Finding? {

@@ -39,7 +39,7 @@ struct Findings {
     let found = [
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
       certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
-      trial?.of(name, "trial"), facts.time?.of(name, "time"),
+      trial?.of(name, "trial"), facts.time?.of(name, "time"), restart?.of(name, "restart"),
     ]
     return found.compactMap { $0 }
   }

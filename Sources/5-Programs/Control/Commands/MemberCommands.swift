@@ -4,14 +4,14 @@ internal import Units
 
 struct MemberCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "member", abstract: "List, add, move and remove the nodes of the cluster.",
+    commandName: "member", abstract: "List, add, move, drain and remove the nodes of the cluster.",
     discussion: """
       Refer to a node by its name or by its number, such as '#4'. A change is rejected if it \
       would put the quorum at risk, or if another change is in progress.
       """,
     subcommands: [
       MemberList.self, MemberAdd.self, MemberReplace.self, MemberPromote.self, MemberMove.self,
-      MemberRemove.self,
+      MemberDrain.self, MemberRemove.self,
     ],
     defaultSubcommand: MemberList.self, aliases: ["members"])
 }
@@ -332,7 +332,13 @@ struct MemberRemove: ClusterCommand {
       Methods.ClusterService.removeMember,
       RemoveMemberRequest(
         member: member, validateOnly: dryRun, expectedConfigurationIndex: expect ?? 0))
-    guard !dryRun else { return Terminal.print("member \(member) would be removed") }
+    guard !dryRun else {
+      Terminal.print("member \(member) would be removed")
+      let plan = try await RestartPlan(member, on: cluster)
+      guard !plan.running.isEmpty else { return }
+      Terminal.print("this would interrupt the executions \(JobFolder.list(plan.running))")
+      return Terminal.print("to let them finish, run 'clusterctl member drain \(plan.node.name)'")
+    }
     let left = try await statusWithoutMember(on: cluster)
     Terminal.print("member \(member) removed" + (left.map { "   \(MemberText.voters($0))" } ?? ""))
   }

@@ -103,6 +103,7 @@ extension ClusterFinding {
     // Certificate files are briefly inconsistent while they are being replaced.
     case "certificate": .seconds(10)
     case "member", "hosts", "lag": .minutes(10)
+    case "restart": .minutes(30)
     // These differ between the nodes during a rolling upgrade.
     case "version", "zones": .hours(24)
     default: .minutes(5)
