@@ -11,7 +11,9 @@ class Upgrade(unittest.TestCase):
     def setUp(self):
         self.machine = Machine("upgrade", installed()).boot()
         self.addCleanup(self.machine.discard)
-        self.machine.sh(f"""sed -i 's/"workers": 4/"workers": 3/' {CONFIG}""")
+        self.machine.sh(
+            f"""sed -i 's/"workers": 4/"drain": {{"seconds": 1}}, "workers": 3/' {CONFIG}"""
+        )
         self.machine.sh("carillon-start --found; clusterctl job create kept --handler none")
         self.pid = self.machine.show("MainPID")
 
@@ -22,7 +24,15 @@ class Upgrade(unittest.TestCase):
         self.pid = self.machine.show("MainPID")
 
     def test_an_upgrade_restarts_and_a_downgrade_warns(self):
+        self.machine.sh(
+            "clusterctl job create dump --command 'touch started; sleep 900' --on-lost fail"
+        )
+        execution = self.machine.sh("clusterctl run dump -o name 2>/dev/null").strip()
+        until("it runs", lambda: "started" in self.machine.sh("ls /var/lib/carillon-home"))
         said = self.machine.install(deb_of_version("9"))
+        self.assertRegex(
+            said, rf"interrupts these attempts.*\n +job dump, execution {execution}\n +To"
+        )
         self.assertRegex(
             said, r"switching the node from \S+ to 9\.\n +Upgrade one machine at a time"
         )

@@ -55,6 +55,27 @@ end_attempts() {
   done
 }
 
+# report_attempts UNIT: lists the attempts that a restart of the unit would interrupt. It reads the attempts'
+# control groups, because a package script has no credentials for the cluster.
+report_attempts() {
+  group=$(systemctl show --property=ControlGroup --value "$1")
+  [ -n "$group" ] || return 0
+  attempts=$(grep -sHF ":$group/carillon." /proc/[0-9]*/cgroup | while IFS=: read -r file _ _ path; do
+    # A job controls its environment, so only harmless characters are printed.
+    job=$(grep -szE '^CARILLON_(JOB|EXECUTION)=' "${file%cgroup}environ" | sort -zr | cut -zd= -f2 |
+      tr '\0' ' ' | tr -cd '[:alnum:] ._/-')
+    job=${job% }
+    echo "${path##*/} ${job:-~}"
+  done | LC_ALL=C sort | awk '!seen[$1]++ {
+    print "  " ($2 == "~" ? "a launcher, or a process for functions, which may be idle" : "job " $2 ", execution " $3)
+  }')
+  [ -n "$attempts" ] || return 0
+  case $1 in carillon.service) kind=member ;; *) kind=worker ;; esac
+  echo "carillon: restarting $1 interrupts these attempts, unless they end within its drain time:
+$attempts
+  To let attempts finish, drain the $kind before a restart: see 'clusterctl $kind drain --help'." >&2
+}
+
 # last_words UNIT SINCE: prints the last lines that the unit has logged since the Unix time SINCE.
 last_words() {
   journalctl --sync 2>/dev/null || true
