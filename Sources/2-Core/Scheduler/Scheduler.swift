@@ -148,6 +148,17 @@ public struct Scheduler: Sendable {
       lateCount += 1
       left -= 1
     }
+    guard lateCount > 1, schedule.overlap == .skip, machine.version.follows(.newestLateRun)
+    else { return }
+    // A run yields only to a newer one that no exclusion, skip request or freeze keeps from starting.
+    let asked = calendar.requestedSkips(of: schedule, in: (schedule.next ?? now)...now)
+    let runs = fires.indices.suffix(lateCount).filter {
+      fires[$0].excluded == nil && !asked.contains(fires[$0].due)
+    }
+    for (older, newer) in zip(runs, runs.dropFirst()) {
+      let edge = machine.freezeEdge(after: fires[older].due, of: schedule.id)
+      fires[older].isOvertaken = fires[newer].due < edge
+    }
   }
 
   /// Combines all scheduled times before `bound` into one range with a count, without enumerating

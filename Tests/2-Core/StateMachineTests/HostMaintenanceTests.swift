@@ -195,6 +195,47 @@ extension SingleNode {
     #expect(inbox.received.isEmpty == returns && inbox.node.missed == (returns ? [] : ["a"]))
   }
 
+  /// The run that waited is slow, so two more runs are skipped after the maintenance.
+  @Test(
+    arguments: [(11, "a", true), (12, "a", false), (12, "b", true)] as [(UInt32, String, Bool)])
+  func runsThatAMaintenanceHoldsUpAreNotMissed(version: UInt32, drained: String, alerts: Bool) {
+    var inbox = Inbox(version: version)
+    let sessions = ["a", "b"].map { inbox.node.join($0) }
+    _ = inbox.node.job("j") {
+      ($0.placement, $0.schedule) = (Placement(required: "host = a"), "*/10 * * * *")
+      $0.notify = NotifyPolicy(to: [SingleNode.ops])
+    }
+    let end = inbox.node.clock + .minutes(125)
+    inbox.node.send(.drainHost, DrainHostRequest(host: drained, untilTime: end))
+    var grants: [Grant] = []
+    for round in 1...14 {
+      inbox.node.fireSchedule(after: .minutes(10))
+      inbox.wait(.minutes(6))
+      if round == 12 { grants = inbox.node.dispatch(sessions) }
+    }
+    for grant in grants { inbox.node.complete(grant) }
+    inbox.wait(.minutes(3))
+    #expect(grants.count == 1 && inbox.received.isEmpty != alerts, "\(inbox.received)")
+  }
+
+  @Test(arguments: [true, false]) func runsThatADrainedWorkerHoldsUpAreNotMissed(isDrained: Bool) {
+    var inbox = Inbox()
+    let session = inbox.node.join("a")
+    _ = inbox.node.job("j") {
+      ($0.placement, $0.schedule) = (Placement(required: "host = a"), "* * * * *")
+      $0.notify = NotifyPolicy(to: [SingleNode.ops])
+    }
+    inbox.node.send(.drainWorker, DrainWorkerRequest(worker: session.text, undo: !isDrained))
+    for _ in 0..<10 {
+      inbox.node.fireSchedule()
+      inbox.wait(.seconds(50))
+    }
+    #expect(inbox.received.isEmpty == isDrained)
+    // A forgotten drain is still reported, because the first run keeps waiting.
+    inbox.wait(.minutes(20))
+    #expect(!inbox.received.isEmpty)
+  }
+
   @Test(arguments: [true, false])
   mutating func drainWithoutAnEndIsAStop(isPermanent: Bool) throws {
     node.join("a")

@@ -406,6 +406,10 @@ public struct VersionRule: Sendable {
   public static let providerTimes = VersionRule(since: .v12)
   /// An audit record never holds a job's unmasked definition.
   public static let maskedAuditRecords = VersionRule(since: .v12)
+  /// The scheduled runs that a drained host or worker holds up do not count as missed.
+  public static let drainsExcuseRuns = VersionRule(since: .v12)
+  /// Of the late runs that are due together, the oldest no longer makes the others be skipped.
+  public static let newestLateRun = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -32,6 +32,8 @@ public struct FireCommand: Hashable, Sendable {
   public var excluded: Excluded?
   /// See `NextDue.excludedUntil`.
   public var excludedUntil = Instant.epoch
+  /// Whether a newer run is due as well. Such a command has no exclusions. See `newestLateRun`.
+  public var isOvertaken = false
 
   public struct Excluded: Hashable, Sendable {
     var times: ClosedRange<Instant>
@@ -79,7 +81,7 @@ public struct FireCommand: Hashable, Sendable {
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 80)
     let isExtended = excluded != nil || excludedUntil != .epoch
-    record.byte(isExtended ? 2 : 1)
+    record.byte(isExtended ? 2 : isOvertaken ? 3 : 1)
     if isExtended { writeExclusions(to: &record) }
     record.id(schedule)
     record.number(number)
@@ -102,7 +104,8 @@ public struct FireCommand: Hashable, Sendable {
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard (1...3).contains(format) else { return nil }
+    isOvertaken = format == 3
     if format == 2 {
       excludedUntil = record.time()
       excluded = record.range().map {

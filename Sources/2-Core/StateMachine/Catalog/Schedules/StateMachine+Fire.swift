@@ -69,7 +69,10 @@ extension StateMachine {
       catchUp(times, of: command, index, &output)
     } else {
       let (cause, late) = (causeOfDelay(at: index), isLate(command.due, index))
-      guard decide(index, times, &output) else { return }
+      // This run would start, and all newer ones that are due would be skipped because of it.
+      let yields = command.isOvertaken && cause == nil && version.follows(.newestLateRun)
+      if yields, schedules[index].catchUp != .all { return skip(index, times, .overlap, &output) }
+      guard decide(index, times, takesTurns: yields, &output) else { return }
       noteScheduledRun(of: index, late: late ? 1 : 0, delayedBy: cause, &output)
     }
   }

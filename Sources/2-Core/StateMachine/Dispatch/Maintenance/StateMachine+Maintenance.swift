@@ -87,6 +87,14 @@ extension StateMachine {
     guard present.isEmpty || entry.room > min(boots, Self.maxBootJobs) + Self.margin else {
       return false
     }
+    // The wait for the host does not count toward the alerts of the runs that can start now.
+    let own = version.follows(.drainsExcuseRuns) ? workers(onHost: name).filter(\.requestsWork) : []
+    for job in jobs.order where !own.isEmpty && jobs[job: job].live > jobs[job: job].running {
+      guard demands(ofJob: job).contains(where: { depends($0, on: own) }) else { continue }
+      var watch = notificationState.watches[jobs[job: job].id]
+      watch.enabled = time
+      notificationState.watches.set(watch, of: jobs[job: job].id, &output)
+    }
     set(nil, ofHost: name, &output)
     requireTest(ofHost: name, &output)
     if old.until != nil, workers(onHost: name).contains(where: \.takesWork),
@@ -102,6 +110,18 @@ extension StateMachine {
     }
     silenceChanged(job: nil, host: name, &output)
     return true
+  }
+
+  /// Returns whether a job has too few hosts because an operator has drained a host or a worker.
+  func waitsForDrain(_ job: Int32, in queue: Int32) -> Bool {
+    guard version.follows(.drainsExcuseRuns) else { return false }
+    let drained =
+      hosts.maintenance.all.map { workers(onHost: $0.host) }
+      + sessions.sessions.filter(\.isDraining).map { [$0] }
+    return !drained.isEmpty
+      && demands(ofJob: job, queue: queue).contains { demand in
+        drained.contains { depends(demand, on: $0) }
+      }
   }
 
   mutating func advanceMaintenance(_ output: inout ApplyOutput) {

@@ -20,6 +20,7 @@ extension StateMachine {
     // A hung run blocks the schedule whether or not its queue is open.
     let isRunning = other?.phase == .running
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
+    guard isRunning || !waitsForDrain(job, in: queue) else { return }
 
     var watch = notificationState.watches[schedules[position].job]
     watch.misses.removeAll { $0.cause != .event && schedules.index(of: $0.schedule) == nil }
