@@ -476,6 +476,7 @@ add(
 add(
   "Tests/5-Programs",
   [
+    tests("AdviceTests", ["TestKit", "Control", "ControlMain", "clusterd", arguments]),
     tests(
       "ControlTests",
       [

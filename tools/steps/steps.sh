@@ -5,7 +5,7 @@ bin=.build/debug
 mapfile -t kits < <(tools/kits)
 
 # The test targets that every tools/test runs.
-core_targets=(TidyTests RaftTests JournalTests StorageTests CronTests SchedulerTests ReplicaTests ReleasedLogTests)
+core_targets=(TidyTests AdviceTests RaftTests JournalTests StorageTests CronTests SchedulerTests ReplicaTests ReleasedLogTests)
 
 # Prints the other targets with unit tests. ProcessTests has steps of its own.
 other_targets() {

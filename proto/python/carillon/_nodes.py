@@ -210,6 +210,7 @@ def _token_of_environment() -> str:
 def _checked(token: str) -> str:
     if not re.fullmatch(r"[!-~]*", token.strip()):
         raise ValueError(
-            "invalid token: use the single ASCII word that 'clusterctl access grant -o name' prints"
+            "invalid token: use the single ASCII word that "
+            "'clusterctl access grant NAME ROLE -o name' prints"
         )
     return token.strip()

@@ -53,14 +53,16 @@ extension NotificationContent {
   var commands: [(label: String, command: String)] {
     guard incident != nil, kind != .recovered else { return [] }
     let (type, subject) = incidentParts
-    var all = [("Acknowledge", "incident acknowledge \(Self.shellWord(incidentID, or: "ID"))")]
+    let id = Self.shellWord(incidentID, or: "ID")
+    var all = [("Acknowledge", "clusterctl incident acknowledge \(id) --note TEXT")]
     if type == "hosts" {
-      all.append(
-        ("Silence", "silence create --host \(Self.shellWord(subject, or: "HOST")) --for 1d"))
+      let host = Self.shellWord(subject, or: "HOST")
+      all.append(("Silence", "clusterctl silence create --host \(host) --for 1d --note TEXT"))
     } else if !isFinding {
-      all.append(("Silence", "silence create --job \(Self.shellWord(job, or: "JOB")) --for 1d"))
+      let name = Self.shellWord(job, or: "JOB")
+      all.append(("Silence", "clusterctl silence create --job \(name) --for 1d --note TEXT"))
     }
-    return all.map { ($0, "clusterctl \($1) --note TEXT") }
+    return all
   }
 
   /// Quotes a name for a shell, because readers paste these commands. Returns the placeholder for a

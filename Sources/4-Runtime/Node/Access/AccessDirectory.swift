@@ -104,7 +104,7 @@ final class AccessDirectory {
     case .nothing:
       throw .unauthenticated(
         """
-        access control is on: provide a token (clusterctl login, CARILLON_TOKEN, --token-file) \
+        access control is on: provide a token ('clusterctl login', CARILLON_TOKEN, --token-file) \
         or a client certificate
         """)
     case .node(let name): return (BuiltInPrincipal.node(name), .distantFuture, nil)

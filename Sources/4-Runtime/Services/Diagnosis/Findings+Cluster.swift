@@ -95,7 +95,7 @@ extension Findings {
         "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",
         """
         start the node, or restart it if it is hung, and check the network; if it is \
-        permanently lost, run 'clusterctl member replace \(member.name) --with ADDRESS'
+        permanently lost, run 'clusterctl member replace \(member.name) NEW_NAME --address ADDRESS'
         """)
     }
     guard member.isSilent else { return .good("responding at \(member.address)") }

@@ -215,15 +215,17 @@ extension Refusal {
       """
 
     // Resources that the request names.
-    case .notFound(let kind, let name) where kind == .incident || kind == .silence:
-      "\(kind.name) \(quoted(name)) not found: it may have ended; see 'clusterctl \(kind.name) list'"
+    case .notFound(.incident, let name):
+      "incident \(quoted(name)) not found: it may have ended; see 'clusterctl incident list'"
+    case .notFound(.silence, let name):
+      "silence \(quoted(name)) not found: it may have ended; see 'clusterctl silence list'"
     case .notFound(let kind, let name): "\(kind.name) \(quoted(name)) not found"
     case .unknownReference(_, .issuer, let name):
       "issuer \(quoted(name)) not found: run 'clusterctl access issuer list' to see the available names"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
       """
-      \(kind.name) \(quoted(name)) not found: run 'clusterctl \(kind.name) list' to see the \
-      available names
+      \(kind.name) \(quoted(name)) not found: run 'clusterctl \
+      \(kind == .team ? "team" : kind == .queue ? "queue" : "module") list' to see the available names
       """
     case .unknownReference(_, .team, let name):
       "team \(quoted(name)) not found: an admin can create it with 'clusterctl team create'"

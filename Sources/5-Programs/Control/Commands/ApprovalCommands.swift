@@ -120,7 +120,7 @@ struct ExecutionApprove: ClusterCommand {
     guard fingerprint != "" else {
       throw Problem("--fingerprint has no value", status: .usage)
     }
-    let review = try await ApprovalReview.find(execution, to: "approve", on: cluster)
+    let review = try await ApprovalReview.find(execution, toApprove: true, on: cluster)
     let (id, current) = (review.execution.id, review.plan?.fingerprint ?? "")
     guard fingerprint == nil || !current.isEmpty || !review.execution.awaitsApproval else {
       throw Problem(
@@ -159,7 +159,7 @@ struct ExecutionRefuse: ClusterCommand {
   var note = ""
 
   func run(on cluster: Cluster) async throws {
-    let id = try await ApprovalReview.find(execution, to: "reject", on: cluster).execution.id
+    let id = try await ApprovalReview.find(execution, toApprove: false, on: cluster).execution.id
     let refused: Execution = try await cluster.write(
       Methods.ExecutionService.refuseExecution, RefuseExecutionRequest(execution: id, note: note))
     Printer(format: cluster.output).object(refused, name: id) {

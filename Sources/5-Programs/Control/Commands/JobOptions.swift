@@ -148,7 +148,9 @@ enum JobOptions: FlagTable {
   }
 
   /// Reads a schema from a file. The name may start with `@`, as for `--config`.
-  static func schema(_ file: String, removedBy command: String = "job update --no-payload-schema")
+  static func schema(
+    _ file: String, removedBy command: String = "clusterctl job update JOB --no-payload-schema"
+  )
     throws -> Bytes
   {
     let path = file.hasPrefix("@") ? String(file.dropFirst()) : file
@@ -163,7 +165,7 @@ enum JobOptions: FlagTable {
     let name = path == "-" ? "standard input" : path
     guard !bytes.isEmpty else {
       throw Problem(
-        "\(name) is empty", hint: "to remove a schema, use 'clusterctl \(command)'",
+        "\(name) is empty", hint: "to remove a schema, use '\(command)'",
         status: .data)
     }
     try JSONFile.check(bytes, of: name)

@@ -46,10 +46,10 @@ struct FileObject {
   }
 
   private static func empty(_ file: String, _ noun: String) -> Problem {
-    Problem(
+    let export = noun == "host" ? "clusterctl host export" : "clusterctl job export"
+    return Problem(
       "\(file) is empty",
-      hint:
-        "write [] for a file without \(noun)s; 'clusterctl \(noun) export' shows the expected format",
+      hint: "write [] for a file without \(noun)s; '\(export)' shows the expected format",
       status: .data)
   }
 

@@ -60,7 +60,7 @@ struct DoctorReport {
       DiagnoseResponse(
         check: "inventory", verdict: .warning,
         finding: "these hosts have left their inventory: \(JobFolder.list(names))",
-        remedy: "repeat 'clusterctl host import' with --prune, or use 'clusterctl host remove NAME'"
+        remedy: "repeat 'clusterctl host import' with --prune, or use 'clusterctl host forget NAME'"
       ))
   }
 

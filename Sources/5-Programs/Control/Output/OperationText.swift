@@ -74,10 +74,11 @@ enum OperationText {
     let open = backfill.failedRuns.filter(\.completedAs.isEmpty)
     if !open.isEmpty || backfill.kind == .backfill && backfill.failed > backfill.failedRuns.count {
       // Without --failed, a requeue includes cancelled runs.
-      let flag = open.contains { $0.state == "CANCELLED" } ? "" : " --failed"
+      let hasCancelled = open.contains { $0.state == "CANCELLED" }
       lines.append("to list the runs:       clusterctl execution list --backfill \(backfill.id)")
       lines.append(
-        "to rerun failed runs:   clusterctl execution requeue --backfill \(backfill.id)\(flag)")
+        "to rerun failed runs:   clusterctl execution requeue --backfill \(backfill.id)"
+          + (hasCancelled ? "" : " --failed"))
     }
     if let start = backfill.remainingRange?.startTime, let end = backfill.remainingRange?.endTime {
       lines.append(

@@ -55,11 +55,13 @@ extension JobHealth {
         default: "failed"
         }
       // A run without a host never had an attempt: it is a parent whose members could not run.
-      let (look, command) =
-        host.isEmpty ? ("Inspect the run", "execution get") : ("Read the run's log", "logs")
+      let look =
+        host.isEmpty
+        ? "Inspect the run with 'clusterctl execution get \(execution)'"
+        : "Read the run's log with 'clusterctl logs \(execution)'"
       return (
         "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
-        "\(look) with 'clusterctl \(command) \(execution)', fix the cause, and \(again)."
+        "\(look), fix the cause, and \(again)."
       )
     case .runningTooLong where detail == "REPORT":
       return (
@@ -177,38 +179,42 @@ extension JobHealth {
       switch JobStop.Kind(rawValue: detail) {
       case .schedulePaused:
         (
-          "The schedule '\(subject)' has been paused", "schedule resume \(schedule)",
-          "schedule pause \(schedule) --permanent"
+          "The schedule '\(subject)' has been paused", "clusterctl schedule resume \(schedule)",
+          "clusterctl schedule pause \(schedule) --permanent"
         )
       case .scheduleDisabled:
         (
-          "The schedule '\(subject)' has been disabled", "schedule update \(schedule) --enable",
-          "job update \(job) --notify-ignore-disabled"
+          "The schedule '\(subject)' has been disabled",
+          "clusterctl schedule update \(schedule) --enable",
+          "clusterctl job update \(job) --notify-ignore-disabled"
         )
       case .moduleDisabled:
         (
-          "The module '\(subject)' has been disabled", "module enable \(subject)",
-          "module disable \(subject) --permanent"
+          "The module '\(subject)' has been disabled", "clusterctl module enable \(subject)",
+          "clusterctl module disable \(subject) --permanent"
         )
       case .queuePaused:
         (
-          "The queue '\(subject)' has been paused", "queue resume \(subject)",
-          "queue pause \(subject) --permanent"
+          "The queue '\(subject)' has been paused", "clusterctl queue resume \(subject)",
+          "clusterctl queue pause \(subject) --permanent"
         )
       case .hostDrained:
         (
           "The host '\(subject)' has been in maintenance",
-          "host resume \(AlertReport.argument(subject))",
-          "host drain \(AlertReport.argument(subject)) --permanent"
+          "clusterctl host resume \(AlertReport.argument(subject))",
+          "clusterctl host drain \(AlertReport.argument(subject)) --permanent"
         )
-      case .frozen: ("A freeze has been in effect", "unfreeze \(subject)", "")
+      case .frozen: ("A freeze has been in effect", "clusterctl unfreeze \(subject)", "")
       case .jobDisabled, nil:
-        ("The job has been disabled", "job enable \(job)", "job disable \(job) --permanent")
+        (
+          "The job has been disabled", "clusterctl job enable \(job)",
+          "clusterctl job disable \(job) --permanent"
+        )
       }
-    let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "run 'clusterctl \(keep)'"
+    let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "run '\(keep)'"
     return (
       "\(what) since \(sinceText), with no end time",
-      "End the stop with 'clusterctl \(end)'. If it is meant to last, \(advice)."
+      "End the stop with '\(end)'. If it is meant to last, \(advice)."
     )
   }
 

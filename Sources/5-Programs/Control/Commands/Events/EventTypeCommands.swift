@@ -50,7 +50,7 @@ enum EventTypeOptions: FlagTable {
     if text.first(where: { !$0.isWhitespace }) == "{" || Bool(text) != nil {
       return Bytes(text.utf8)
     }
-    return try JobOptions.schema(text, removedBy: "event type update --no-schema")
+    return try JobOptions.schema(text, removedBy: "clusterctl event type update NAME --no-schema")
   }
 }
 

@@ -19,7 +19,7 @@ enum CleanupReport {
     // A run does not report that it is paused until its running steps have stopped.
     let job: Job? = try? await cluster.read(Methods.JobService.getJob, GetJobRequest(job: run.job))
     if job?.enabled == false, open.contains(where: { $0.phase != .running }) {
-      remedies.insert(enabling("job", run.job))
+      remedies.insert(enabling(run.job, isModule: false))
     }
     Terminal.warn(remedies.sorted().map { "cleanup steps wait while \($0)" })
   }
@@ -30,12 +30,14 @@ enum CleanupReport {
     case .frozen:
       return "a job is frozen; to release them, end the freeze with 'clusterctl unfreeze'"
     case .jobDisabled:
-      return enabling(waiting.subject == .module ? "module" : "job", waiting.on.first ?? part.job)
+      return enabling(waiting.on.first ?? part.job, isModule: waiting.subject == .module)
     default: return nil
     }
   }
 
-  private static func enabling(_ kind: String, _ name: String) -> String {
-    "\(kind) \(name) is disabled; to release them, run 'clusterctl \(kind) enable \(name)'"
+  private static func enabling(_ name: String, isModule: Bool) -> String {
+    isModule
+      ? "module \(name) is disabled; to release them, run 'clusterctl module enable \(name)'"
+      : "job \(name) is disabled; to release them, run 'clusterctl job enable \(name)'"
   }
 }

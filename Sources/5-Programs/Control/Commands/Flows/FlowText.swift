@@ -88,8 +88,8 @@ enum FlowText {
       return left.count > maxNames
         ? line : "\(line)      to run those again, repeat the command with --on \(hosts)"
     }
-    let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
-    return "\(line)      to run those again: clusterctl execution requeue \(top.id)\(flag)"
+    return "\(line)      to run those again: clusterctl execution requeue \(top.id)"
+      + ([.completed, .cancelled].contains(top.state) ? "" : " --failed")
   }
 
   /// Returns the sentences about the hosts that the run or its parts have left out.
@@ -124,9 +124,9 @@ enum FlowText {
       lines.append("error    " + LogText.printable(execution.failureText))
       lines.append("failed   " + LogText.printable(Table.cut(part.text, to: 500)))
       // A part that was rejected or has expired never ran, so it has no log.
-      let command = part.endReason == "REFUSED" || part.state == .expired ? "execution get" : "logs"
+      let hasLog = part.endReason != "REFUSED" && part.state != .expired
       if !part.execution.isEmpty {
-        lines.append("         clusterctl \(command) \(part.execution)")
+        lines.append("         clusterctl \(hasLog ? "logs" : "execution get") \(part.execution)")
       }
     }
     if execution.children > 0 {

@@ -67,7 +67,7 @@ struct ImportPlan {
       notes.add(
         """
         not in this inventory, and kept, because no import has recorded a source: import the host's own \
-        inventory, or use 'clusterctl host remove'
+        inventory, or use 'clusterctl host forget'
         """, about: host.host)
     }
     // The inventory may be an earlier source under a new name, or with new machines.

@@ -18,7 +18,7 @@ struct ApprovalReview {
 
   /// Finds the execution that `text` names or, for a flow that needs no approval itself, its one step or
   /// child that is waiting for approval.
-  static func find(_ text: String, to verb: String, on cluster: Cluster) async throws -> Self {
+  static func find(_ text: String, toApprove: Bool, on cluster: Cluster) async throws -> Self {
     let named = try await Self(ExecutionID.resolve(text, on: cluster), on: cluster)
     guard named.execution.state == .blocked, !named.execution.awaitsApproval else { return named }
     let id = named.execution.id
@@ -29,6 +29,7 @@ struct ApprovalReview {
     let isApproved = named.execution.approval != nil
     guard waiting.count > 1 || isApproved else { return try await Self(first.id, on: cluster) }
     let parts = waiting.count == 1 ? "one of its parts is" : "\(waiting.count) of its parts are"
+    let example = "clusterctl execution \(toApprove ? "approve" : "reject") \(first.id)"
     throw Problem(
       "execution \(id) \(isApproved ? "has already been approved" : "needs no approval itself")"
         + ", but \(parts) waiting for approval",
@@ -38,7 +39,7 @@ struct ApprovalReview {
             + [$0.host, $0.step.isEmpty ? $0.job : $0.step].filter { !$0.isEmpty }
             .joined(separator: "/")
         }
-      }, hint: "name the part, as in 'clusterctl execution \(verb) \(first.id)'", status: .data)
+      }, hint: "name the part, as in '\(example)'", status: .data)
   }
 
   var title: String {

@@ -48,9 +48,10 @@ struct OneOffOptions: ParsableArguments {
       ("edition", edition != nil), ("expect-reboot", expectReboot), ("no-wait", noWait),
     ]
     guard let flag = flags.first(where: \.1)?.0 else { return }
-    let setter = flag == "env" ? "set-env" : flag
+    let setter = flag == "env" ? "--set-env" : "--" + flag
     let forJob =
-      flag == "no-wait" ? "" : "for a job, use 'clusterctl job update JOB --\(setter)'; otherwise "
+      FlagNames.isJobSetting("--" + flag)
+      ? "for a job, use 'clusterctl job update JOB \(setter)'; otherwise " : ""
     throw Problem(
       "--\(flag) applies only to a one-off command",
       hint: forJob + "put the command after --, as in 'clusterctl run --on db1 -- uptime'",
