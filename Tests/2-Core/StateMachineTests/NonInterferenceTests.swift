@@ -271,7 +271,7 @@ private struct World {
     }
   }
 
-  /// The node checks the roles of queries, and the owners of sessions, before the state machine sees them.
+  /// The node checks the roles of queries and the owners of sessions before the state machine does.
   private mutating func callEveryMethod() {
     let methods = Dictionary(Methods.all.map { (String($0.name), $0) }) { first, _ in first }
     for kind in CommandKind.allCases {

@@ -5,7 +5,7 @@ import Units
 @testable import StateMachine
 
 extension SingleNode {
-  /// With the teams `a` and `b`. Team N has the operator `N-dev`, the syncer `git`, the host `N1` with its
+  /// Has teams `a` and `b`. Team N has the operator `N-dev`, the syncer `git`, the host `N1` with its
   /// own worker, and the SSH host `N-db`. The cluster has the worker `gate`, and the SSH host `ops-db`.
   static func withTeams(_ change: (inout Team) -> Void = { _ in }) throws -> SingleNode {
     var node = SingleNode()

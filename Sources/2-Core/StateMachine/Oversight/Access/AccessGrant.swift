@@ -7,7 +7,7 @@ public struct AccessTarget: Hashable, Sendable {
   var module = ""
   var queue = ""
   var name = ""
-  /// Set for a team itself, and for its pools and secrets, which no other kind of narrowed binding covers.
+  /// Set for a team and for its pools and secrets, which no other kind of narrowed binding covers.
   var team = ""
 
   /// The target of records that belong to no module, queue or name. No narrowed binding covers it.

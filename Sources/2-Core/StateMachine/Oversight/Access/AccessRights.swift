@@ -35,7 +35,7 @@ public struct AccessRights: Hashable, Sendable {
     grants.contains { $0.role == .operator && !$0.team.isEmpty && $0.covers(target) }
   }
 
-  /// Returns the teams over which the principal has one of the roles. Returns nil if there are none, or if
+  /// Returns the teams over which the principal has one of the roles, or nil if there are none or if
   /// it also has such a role elsewhere.
   func onlyTeams(as roles: [Access.Role]) -> [String]? {
     let teams = Set(grants.filter { roles.contains(where: $0.role.covers) }.map(\.team))

@@ -86,7 +86,9 @@ extension StateMachine {
     }
     return answer(output) {
       var person = access.person(who)
-      if request.locked { person.leftBehind = leftBehind(by: access.aliases(of: who)) }
+      if request.locked, version.follows(.teams) {
+        person.leftBehind = leftBehind(by: access.aliases(of: who))
+      }
       return person.encoded()
     }
   }

@@ -112,7 +112,7 @@ extension StateMachine {
     }
   }
 
-  /// Returns the grant with which a team's operator may call a method that is open to teams. An empty name
+  /// Returns the grant that lets a team's operator call a method that is open to teams. An empty name
   /// stands for any record. Used by `CheckAccess`.
   public func teamGrant(of rights: AccessRights, method: String, named name: String) -> AccessGrant?
   {

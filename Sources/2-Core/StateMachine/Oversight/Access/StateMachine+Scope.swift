@@ -335,7 +335,7 @@ extension StateMachine {
       + (prunedJobs(request) + restored).map { removing([$0], unnamedItem(of: $0, role: .admin)) }
   }
 
-  /// A team's operators may remove its jobs, but must not evade an approval rule by creating its job again.
+  /// A team's operators may remove its jobs, but must not evade an approval by recreating a job.
   func removing(_ slots: [Int32], _ item: Item) -> Item {
     var item = item
     item.isOpenToTeam = slots.allSatisfy { requestRules(of: $0)?.approval == nil }

@@ -74,8 +74,8 @@ extension StateMachine {
 
   // MARK: Hosts
 
-  /// - Parameter worker: the rights of the host's worker, or nil if they name nothing. A worker whose role
-  ///   names a team serves it on any host that has not been given to others.
+  /// - Parameter worker: the rights of the host's worker, or nil if they are unlimited. A worker whose
+  ///   role names a team serves it on any host that has not been given to others.
   func permits(host owners: HostOwners?, worker: AccessRights?, in module: String) -> Bool {
     guard !mutations.contains(.sharesEveryHost) else { return true }
     let given = owners?.teams ?? []

@@ -110,7 +110,8 @@ extension Rendering {
     if !kept.isEmpty {
       let list = kept.prefix(20).map(\.inWords).joined(separator: ", ")
       warnings.append(
-        "so that its jobs keep running, the team is given \(list): review this with 'clusterctl team get \(team)'"
+        "so that its jobs keep running, the team is given \(list): "
+          + "review this with 'clusterctl team get \(team)'"
       )
     }
     if machine.modules.modules.contains(where: {
@@ -146,7 +147,8 @@ extension Rendering {
         let remedy =
           owners.isEmpty
           ? "still runs that team's jobs: to end that, run 'clusterctl access revoke \(worker.principal)'"
-          : "runs no jobs of other teams: to change that, run 'clusterctl access grant \(worker.principal) "
+          : "runs no jobs of other teams: to change that, run "
+            + "'clusterctl access grant \(worker.principal) "
             + "worker --team TEAM' for each"
         return "the worker on '\(host)' has a role for team '\(teams[0])', so it \(remedy)"
       }
@@ -162,7 +164,8 @@ extension Rendering {
     }
     guard isGeneral, let team = owners.teams.first else { return [] }
     return [
-      "the worker on '\(host)' has an unlimited role, so it still receives the jobs, secrets and SSH keys of "
+      "the worker on '\(host)' has an unlimited role, "
+        + "so it still receives the jobs, secrets and SSH keys of "
         + "the cluster's operators: to end that, join it with 'clusterctl worker join-command \(host) "
         + "--team \(team)'"
     ]

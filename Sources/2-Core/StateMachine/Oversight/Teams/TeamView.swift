@@ -41,7 +41,8 @@ extension StateMachine {
     team.reach = reach(of: team.name, visibility)
     if lacksHosts(team.name) {
       team.warnings = [
-        "the team has no host: give it one with 'clusterctl worker join-command HOST --team \(team.name)' "
+        "the team has no host: give it one with "
+          + "'clusterctl worker join-command HOST --team \(team.name)' "
           + "or 'clusterctl host update HOST --team \(team.name)'"
       ]
     }
@@ -165,7 +166,8 @@ extension StateMachine {
     }
     let which = selectors.map { "'\($0.text)'" }.joined(separator: " and ")
     return
-      "team '\(team)' has no connected host\(which.isEmpty ? "" : " that matches \(which)"): an admin can "
+      "team '\(team)' has no connected host\(which.isEmpty ? "" : " that matches \(which)"): "
+      + "an admin can "
       + "give it one with 'clusterctl host update HOST --team \(team)'"
   }
 }
