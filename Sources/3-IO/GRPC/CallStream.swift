@@ -47,7 +47,7 @@ class CallStream: HTTP2.Stream {
 
   // Input.
   private final var prefix: UInt64 = 0
-  private final var receivedPrefixBytes = 0
+  private(set) final var receivedPrefixBytes = 0
   private final var isCompressed = false
   private final var partialMessage: Bytes = []
   private final var messageSize = 0

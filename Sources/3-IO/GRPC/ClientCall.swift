@@ -1,3 +1,4 @@
+internal import HTTP2
 public import Units
 
 /// The result of a call.
@@ -71,6 +72,11 @@ public struct ClientCall: Hashable {
   public var isWritable: Bool { stream.isWritable }
   /// Bytes queued and not yet handed to the connection.
   public var bufferedBytes: Int { stream.bufferedBytes }
+
+  /// Returns the byte counters of the call's TCP connection, and whether output is waiting there.
+  public func measureTraffic() -> (acknowledged: UInt64, received: UInt64, isSending: Bool)? {
+    stream.connection?.measureTraffic()
+  }
 
   /// Stops delivering messages. The server may still send until the stream's window is used up.
   public func pause() { stream.pause() }

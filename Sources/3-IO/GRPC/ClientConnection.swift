@@ -347,6 +347,11 @@ public final class ClientConnection {
   /// The number of running and waiting calls.
   public var openCalls: Int { calls.count }
 
+  /// Whether a new call would share its socket with a stream or a partly received response.
+  public var hasTransfer: Bool {
+    calls.contains { $0.connection === transport && (!$0.isUnary || $0.receivedPrefixBytes > 0) }
+  }
+
   // MARK: Calls
 
   /// Starts a call with one request and at most one response. `completion` is called exactly once,

@@ -17,7 +17,7 @@ final class ClientStream: CallStream {
   let waitsForReady: Bool
   /// Index in the client's list of open calls.
   var callIndex = -1
-  private let isUnary: Bool
+  let isUnary: Bool
 
   private var head = ResponseHead()
   private var hasHead = false

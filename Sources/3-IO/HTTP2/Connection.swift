@@ -37,6 +37,7 @@ open class Connection {
   /// When bytes were last received, and when they were last written.
   public internal(set) final var lastRead: Monotonic
   final var lastProgress: Monotonic
+  final var lastAcknowledged: UInt64 = 0
   /// Whether the peer's first SETTINGS frame has arrived, which makes the connection usable.
   public internal(set) final var isReady = false
   /// Whether the peer has acknowledged our SETTINGS, and therefore knows our stream limit.

@@ -126,6 +126,15 @@ public final class ClusterChannel {
     watch?.recheck(index, mayKeepConnection: true)
   }
 
+  /// Replaces each connection that carries a transfer, so that later calls do not wait behind it.
+  public func bypassTransfers() {
+    for case (let index, let connection?) in connections.enumerated()
+    where connection.state == .ready && connection.hasTransfer {
+      watch?.awaitNextConnection(index)
+      connection.renew()
+    }
+  }
+
   /// Ends all open calls and closes the channel permanently.
   public func close() {
     isClosed = true

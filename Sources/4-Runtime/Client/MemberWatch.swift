@@ -38,6 +38,12 @@ final class MemberWatch {
 
   func forget(_ index: Int) { checks.removeValue(forKey: index)?.call?.cancel() }
 
+  /// Moves a check to the next connection, because it would time out behind a transfer.
+  func awaitNextConnection(_ index: Int) {
+    forget(index)
+    checks[index] = Check(nextTime: .distantFuture)
+  }
+
   func startDueChecks() {
     guard ticker != nil else { return }
     for index in channel.addresses.indices where channel.book.states[index] != .vacant {

@@ -229,6 +229,18 @@ class Fields(unittest.TestCase):
         cancels = self.api("KeepAlive", session=w.session)["cancels"]
         self.assertEqual([one["reason"] for one in cancels], ["cancelled: wrong rack"])
 
+    def test_a_renewal_names_the_running_attempts_whose_leases_have_ended(self):
+        w = World(self.api)
+        lease = {"execution": w.lease["execution"], "token": w.lease["token"]}
+
+        def cancels(**more):
+            answer = self.api("KeepAlive", session=w.session, held=[lease | more])
+            return [(one["token"], one["void"]) for one in answer.get("cancels", [])]
+
+        self.assertEqual(cancels(), [])
+        self.api("CompleteExecution", session=w.session, complete=lease)
+        self.assertEqual((cancels(), cancels(ended=True)), ([(lease["token"], True)], []))
+
     def test_a_handler_that_cannot_run_warns(self):
         w = World(self.api)
         for module, handler, words in [

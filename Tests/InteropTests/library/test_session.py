@@ -71,6 +71,44 @@ class Protocol(unittest.TestCase):
             self.connect()
         self.assertEqual(waits, [0, 0, 0, 0, 54])
 
+    def run_silently(self, seconds, is_confirmed=True, cancels=()):
+        """Runs with a silent stream. Returns after how many seconds the worker abandons it, if it does."""
+        start = self.now
+        while self.now < start + seconds:
+            self.session.messages(self.now)
+            self.at(self.now + 0.25)
+            request = self.session.keep_alive(self.now)
+            if request and is_confirmed:
+                self.assertEqual([one.token for one in request.held], list(self.session.attempts))
+                self.session.kept_alive(api.KeepAliveResponse(cancels=cancels), self.now)
+            if self.session.is_silent(self.now):
+                return int(self.now - start)
+        return None
+
+    def test_a_stream_that_may_carry_a_large_payload_gets_more_time_after_each_try(self):
+        attempt, waits = self.grant(), []
+        for _ in range(3):
+            waits.append((self.run_silently(1000), self.close()))
+            self.connect()
+        self.assertEqual(waits, [(27, 0), (54, 0), (108, 54)])
+        self.assertFalse(attempt.signal.is_set())
+
+    def test_a_large_result_gets_time_for_its_size(self):
+        other, attempt = self.grant(), self.grant()
+        end = api.WorkRequest(complete={"token": attempt.token, "result": bytes(800_000)})
+        self.session.finished(attempt, end, self.now)
+        self.assertEqual(self.run_silently(1000), 127)
+        self.assertFalse(other.signal.is_set())
+
+    def test_only_a_confirmed_keep_alive_extends_a_lease_and_its_cancellations_apply(self):
+        kept, lost = self.grant(), self.grant()
+        self.run_silently(1, cancels=[{"token": lost.token, "void": True}])
+        self.assertEqual([kept.signal.is_set(), lost.signal.is_set()], [False, True])
+        self.assertEqual(self.run_silently(100, is_confirmed=False), 5)
+        for now, is_stopped in (9.4, False), (9.5, True):
+            self.at(now)
+            self.assertEqual(kept.signal.is_set(), is_stopped)
+
     def test_a_lease_counts_from_the_sending_of_its_beat(self):
         short, long = self.grant(), self.grant(without_contact={"seconds": 60})
         self.at(3)

@@ -110,6 +110,45 @@ test("a worker whose streams keep getting stuck lets its session expire", () => 
   assert.deepEqual(pauses, [0, 0, 180]);
 });
 
+/** Runs for `seconds` with a silent stream. Returns the time at which the worker abandons it, if it does. */
+function runSilently(worker, seconds, response = { cancels: [] }) {
+  for (const end = worker.now + seconds; worker.now < end; ) {
+    worker.sent(worker.now + 0.5);
+    const request = worker.session.keepAlive(worker.now);
+    if (request) assert.equal(request.held.length, worker.attempts.held.size);
+    if (request && response) worker.session.keptAlive(response, worker.now, worker.now);
+    if (worker.session.isSilent(worker.now)) return worker.now;
+  }
+  return undefined;
+}
+
+test("a stream that may carry a large payload gets more time after each try, and keeps its leases", () => {
+  const worker = new Fixture();
+  const waits = [1, 2, 3].map(() => {
+    const start = worker.now;
+    const end = runSilently(worker, 1000);
+    worker.session.closed(new CarillonError("UNAVAILABLE", ""), end);
+    worker.connect();
+    return Math.floor(end - start);
+  });
+  assert.deepEqual([waits, worker.attempts.running.size], [[90, 180, 360], 2]);
+  assert.match(worker.warnings[0], /accepted 3 streams in a row/);
+});
+
+test("a large result gets time for its size", () => {
+  const worker = new Fixture();
+  worker.attempts.receive({ kind: "end", token: "1", report: { complete: { result: Buffer.alloc(800_000) } } }, 0);
+  assert.equal(Math.floor(runSilently(worker, 1000)), 190);
+});
+
+test("only a confirmed KeepAlive extends a lease, and its cancellations apply", () => {
+  const worker = new Fixture();
+  assert.equal(runSilently(worker, 2, { cancels: [{ token: "2", void: true }] }), undefined);
+  assert.deepEqual([...worker.attempts.held.keys()], ["1"]);
+  assert.equal(runSilently(worker, 100, null), 21.5);
+  assert.deepEqual([worker.reports(31), worker.reports(31.5), worker.reports(32.5)], [[], [], ["1 LEASE_LOST"]]);
+});
+
 test("a learned address is used only if it is a healthy member to which the token may go", () => {
   const answer = { cluster: "own", configurationIndex: 1, healthy: true, addresses: ["a:1", "b:1", "127.0.0.1:2"] };
   const members = new Members(["given:1"], false);

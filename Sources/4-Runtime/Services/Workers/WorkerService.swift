@@ -75,6 +75,12 @@ struct WorkerService {
           }
           var response = KeepAliveResponse(ttl: node.settings?.ttl)
           response.cancels = node.cancelMessages(for: session, held: request.held)
+          // A stream announces the end of a lease too, but possibly behind a large message.
+          let owned = Set(node.leases(of: session).map(\.token.rawValue))
+          response.cancels += request.held.filter { !$0.ended && !owned.contains($0.token) }.map {
+            .init(
+              execution: $0.execution, token: $0.token, reason: "the lease has ended", void: true)
+          }
           response.drain = node.drainMessage(for: session)
           call.respond(response.encoded(), at: node.appliedPosition)
         }

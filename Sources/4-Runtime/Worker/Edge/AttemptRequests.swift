@@ -22,6 +22,8 @@ final class AttemptRequests {
     let completion: Completion<Bytes>
     var call: UnaryCall?
     var pause = TimeSpan.milliseconds(50)
+    /// Doubles whenever it is exceeded, because a large response takes long on a slow link.
+    var timeout = TimeSpan.seconds(5)
   }
 
   private let channel: ClusterChannel
@@ -134,7 +136,7 @@ final class AttemptRequests {
   private func ask(_ token: UInt64) {
     guard let waiting = pending[token] else { return }
     var options = CallOptions()
-    options.timeout = .seconds(5)
+    options.timeout = waiting.timeout
     let index = channel.preferred
     let call = channel.unary(waiting.path, waiting.request, options) { [weak self] result in
       guard let self, pending[token] != nil else { return }
@@ -159,6 +161,9 @@ final class AttemptRequests {
       BootClock.now < waiting.deadline
     else {
       return fail(token, error.status.message)
+    }
+    if error.status.code == .deadlineExceeded {
+      pending[token]?.timeout = min(.minutes(5), waiting.timeout * 2)
     }
     pending[token]?.pause = min(.seconds(1), waiting.pause * 2)
     eventLoop.assumeIsolated().scheduleTask(in: .microseconds(waiting.pause.microseconds)) {

@@ -1,6 +1,7 @@
 import Client
 import GRPC
 import Messages
+import NIOCore
 import Telemetry
 import Units
 
@@ -26,6 +27,7 @@ final class ServerLink {
   private(set) var downloadedParts = 0
   var onMessage: ((WorkResponse) -> Void)?
   var onEnd: ((_ reason: String, _ isExpired: Bool, _ refusal: WorkerInput.Refusal?) -> Void)?
+  var onInput: ((WorkerInput) -> Void)?
 
   init(_ channel: ClusterChannel, hasSpans: Bool) {
     self.channel = channel
@@ -88,6 +90,27 @@ final class ServerLink {
 
   func send(_ message: WorkRequest) { call?.send(message.encoded()) }
 
+  func measure() {
+    guard let (acknowledged, received, isSending) = call?.measureTraffic() else { return }
+    onInput?(.measured(acknowledged: acknowledged, received: received, isSending: isSending))
+  }
+
+  /// Ignores a failure, because the next heartbeat is repeated too, and the stream has a deadline.
+  func keepAlive(_ request: KeepAliveRequest, beat: UInt64, timeout: TimeSpan) {
+    var options = CallOptions()
+    (options.timeout, options.isRead) = (timeout, true)
+    options.retry.hedge = TimeSpan(microseconds: timeout.microseconds / 6)
+    channel.bypassTransfers()
+    channel.unary(Methods.WorkerService.keepAlive.path, request.encoded(), options) {
+      [weak self, number = generation] result in
+      guard let self, generation == number,
+        let response = try? KeepAliveResponse(decoding: result.get().message)
+      else { return }
+      for cancel in response.cancels { onInput?(cancel.input) }
+      onInput?(.keptAlive(beat: beat))
+    }
+  }
+
   /// Closes the stream after the messages already sent.
   func finish() { call?.halfClose() }
 
@@ -125,6 +148,7 @@ final class ServerLink {
         download.add(bytes, limit: ServerLink.maxBundle)
       },
       onEnd: { reply in
+        download.timer?.cancel()
         if let problem = download.problem { return completion(.failure(problem)) }
         guard reply.status.isOK else {
           return completion(
@@ -133,9 +157,9 @@ final class ServerLink {
         completion(.success(download.bytes))
       })
     let call = channel.connection(channel.preferred).stream(
-      ServerLink.download, metadata: Metadata(), deadline: channel.turn.now + .seconds(120),
-      handlers: handlers)
+      ServerLink.download, metadata: Metadata(), deadline: .distantFuture, handlers: handlers)
     download.call = call
+    download.cancelWhenStalled(on: channel.turn.eventLoop)
     call.send(DownloadBundleRequest(hash: hash).encoded())
     call.halfClose()
   }
@@ -155,6 +179,17 @@ final class ServerLink {
     var bytes: Bytes = []
     var problem: Failure?
     var call: ClientCall?
+    var timer: Scheduled<Void>?
+
+    /// A download has no deadline, because a slow link may need any time for it.
+    func cancelWhenStalled(on eventLoop: any EventLoop) {
+      timer = eventLoop.assumeIsolated().scheduleTask(in: .minutes(2)) {
+        [self, size = bytes.count] in
+        guard bytes.count == size else { return cancelWhenStalled(on: eventLoop) }
+        problem = Failure(.unavailable, .bundleUnknown, "no data arrived for two minutes")
+        call?.cancel()
+      }
+    }
 
     func add(_ message: Bytes, limit: Int) {
       guard problem == nil else { return }

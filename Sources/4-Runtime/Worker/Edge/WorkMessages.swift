@@ -133,9 +133,7 @@ extension WorkResponse {
         })
     case .beat(let beat):
       return .confirmed(beat: beat.confirmedSequence, machineVersion: beat.machineVersion)
-    case .cancel(let cancel):
-      return .cancel(
-        token: cancel.token, reason: cancel.reason, grace: cancel.grace, isVoid: cancel.void)
+    case .cancel(let cancel): return cancel.input
     case .welcome(let welcome):
       return .welcome(
         WorkerInput.Welcome(
@@ -148,6 +146,10 @@ extension WorkResponse {
     case nil: return nil
     }
   }
+}
+
+extension WorkResponse.Cancel {
+  var input: WorkerInput { .cancel(token: token, reason: reason, grace: grace, isVoid: void) }
 }
 
 extension Grant {

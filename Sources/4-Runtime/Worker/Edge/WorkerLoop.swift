@@ -115,6 +115,7 @@ public final class WorkerLoop {
       ttl: options.ttl, anyHandler: options.handlers != nil, host: HostFiles.hostName,
       process: UInt32(HostFiles.processID))
     server.onMessage = { [weak self] in self?.received($0) }
+    server.onInput = { [weak self] in self?.feed($0) }
     server.onEnd = { [weak self] in
       self?.feed(.closed(reason: $0, isExpired: $1, refusal: $2))
     }
@@ -293,6 +294,9 @@ public final class WorkerLoop {
       sendsProblem = false
       server.open()
     case .disconnect: server.abandon()
+    case .measure: server.measure()
+    case .keepAlive(let request, let beat, let timeout):
+      server.keepAlive(request, beat: beat, timeout: timeout)
     case .prefer(let address): server.prefer(address)
     case .send(let message):
       // The cluster must know what the worker can run before it grants any lease.

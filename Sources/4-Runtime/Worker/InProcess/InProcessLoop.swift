@@ -63,6 +63,7 @@ package final class InProcessLoop {
   package func start(onFinish: @escaping (Failure?) -> Void) {
     self.onFinish = onFinish
     server.onMessage = { self.received($0) }
+    server.onInput = { self.feed($0) }
     server.onEnd = { self.closed($0, isExpired: $1, $2) }
     supervisor.onInput = { self.feed($0) }
     feed(.report(.ready(enforced: [], unenforced: [])))
@@ -152,6 +153,9 @@ package final class InProcessLoop {
     switch action {
     case .connect: server.open()
     case .disconnect: server.abandon()
+    case .measure: server.measure()
+    case .keepAlive(let request, let beat, let timeout):
+      server.keepAlive(request, beat: beat, timeout: timeout)
     case .prefer(let address): server.prefer(address)
     case .send(let message): server.send(message.withoutProcess.request(hello))
     case .start(let grant, let deadline): start(grant, deadline)
@@ -195,7 +199,7 @@ package final class InProcessLoop {
 
   private func finish(_ failure: Failure?) {
     timer.take()?.task.cancel()
-    (server.onMessage, server.onEnd, supervisor.onInput) = (nil, nil, nil)
+    (server.onMessage, server.onEnd, server.onInput, supervisor.onInput) = (nil, nil, nil, nil)
     server.close()
     channel.close()
     onFinish.take()?(failure)

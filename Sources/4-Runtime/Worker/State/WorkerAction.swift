@@ -12,6 +12,10 @@ enum WorkerAction: Hashable, Sendable {
   /// Prefer this address for calls from now on.
   case prefer(String)
   case send(WorkerMessage)
+  /// Read the counters of the stream's connection. The result arrives as `measured`.
+  case measure
+  /// Repeat a heartbeat on a connection without transfers. A confirmation arrives as `keptAlive`.
+  case keepAlive(KeepAliveRequest, beat: UInt64, timeout: TimeSpan)
   /// Fetch a bundle. The result arrives as `bundleReady` or `bundleFailed`.
   case fetch(bundle: String)
   /// Prepare the attempt and hand it to the supervisor. The results arrive as supervisor reports,

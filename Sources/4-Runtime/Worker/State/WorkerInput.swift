@@ -20,6 +20,10 @@ enum WorkerInput: Hashable, Sendable {
   case results([ChangeResult])
   /// A quorum has confirmed the heartbeat with this number.
   case confirmed(beat: UInt64, machineVersion: UInt32 = 0)
+  /// A quorum has confirmed the `keepAlive` that repeated this heartbeat.
+  case keptAlive(beat: UInt64)
+  /// The total bytes of the stream's TCP connection, and whether it has output waiting.
+  case measured(acknowledged: UInt64, received: UInt64, isSending: Bool)
   case redirect(address: String)
   /// An operator is draining this worker. The cluster grants no more leases, and attempts that are
   /// still running at `until` are interrupted. Nil keeps the previous deadline. The session stays

@@ -34,7 +34,7 @@ extension WorkerState {
     missedWelcomes = 0
     if (now - since) * 4 > beatTimeout { stuckStreams = 0 }
     if welcome.logBudget > 0 { logBudget = welcome.logBudget }
-    beats = []
+    (beats, lastTraffic, slowUntil) = ([], nil, .zero)
     knownCredit = 0
     nextBeatTime = now + TimeSpan(microseconds: ttl.microseconds / 3)
     // `Hello` has renewed the session, so the lease counts from when it was sent.
@@ -171,21 +171,27 @@ extension WorkerState {
   }
 
   private mutating func checkOpenStream(_ now: Monotonic, _ actions: inout [WorkerAction]) {
-    if let oldest = beats.first, now >= oldest.sent + beatTimeout {
+    if let oldest = beats.first, now >= streamDeadline {
       actions.append(.disconnect)
-      reportEnd("no lease renewal was confirmed for \(beatTimeout)", now, &actions)
+      reportEnd("no lease renewal was confirmed for \(streamDeadline - oldest.sent)", now, &actions)
       stuckStreams += 1
       guard stuckStreams >= 3 else { return waitToReconnect(.zero, now) }
       // Each `Hello` renews the session, so this worker would keep leases that it can never finish.
       actions.append(
         .warn(
           """
-          every stream to the cluster gets stuck after its first message, so this worker stays away \
-          for \(ttl * 6) to let other workers take over: check the MTU of the network
+          the cluster accepted \(stuckStreams) streams in a row but confirmed no heartbeat on \
+          them, so this worker stays away for \(ttl * 6) to let other workers take over: check \
+          'clusterctl status' and the network between this host and the nodes
           """))
       return waitToReconnect(ttl * 6, now)
     }
+    if !beats.isEmpty, now >= nextMeasuringTime {
+      nextMeasuringTime = now + measuringInterval
+      actions.append(.measure)
+    }
     if now >= nextBeatTime {
+      if beats.isEmpty { nextMeasuringTime = now + measuringInterval }
       actions.append(.send(message(.beat(held), sequence: nextBeatNumber)))
       beats.append((number: nextBeatNumber, sent: now))
       nextBeatNumber += 1
@@ -205,7 +211,6 @@ extension WorkerState {
 
   mutating func confirm(_ number: UInt64, _ actions: inout [WorkerAction]) {
     guard let beat = beats.last(where: { $0.number <= number }) else { return }
-    serverAnswered(&actions)
     renew(until: beat.sent + ttl, &actions)
     beats.removeAll { $0.number <= number }
   }

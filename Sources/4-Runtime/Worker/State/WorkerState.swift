@@ -36,6 +36,8 @@ struct WorkerState: Sendable {
     var retryDelay = TimeSpan.milliseconds(200)
     /// The worker requests no more leases while more changes than this are awaiting a response.
     var maxChanges = 1_024
+    /// A deliberate bug that only tests set (see `docs/internals/deliberate-bugs.md`).
+    var countsOnlyResponses = false
   }
 
   enum Link: Hashable, Sendable {
@@ -156,6 +158,12 @@ struct WorkerState: Sendable {
   var beats: [(number: UInt64, sent: Monotonic)] = []
   var nextBeatNumber: UInt64 = 1
   var nextBeatTime = Monotonic.distantFuture
+  /// The last measurement since the stream confirmed a heartbeat.
+  var lastTraffic: (acknowledged: UInt64, received: UInt64)?
+  var nextMeasuringTime = Monotonic.distantFuture
+  /// The link counts as slow for one TTL after a transfer was seen to delay a heartbeat.
+  var slowUntil = Monotonic.zero
+  var lastRepeatedBeat: UInt64 = 0
   var backoff: TimeSpan
   /// The start of the current outage: the time at which the first stream ended after the server's
   /// last response.
@@ -201,8 +209,12 @@ struct WorkerState: Sendable {
       cancel(token, reason, grace, isVoid, now, &actions)
     case .results(let results): for result in results { handleResult(result, now, &actions) }
     case .confirmed(let beat, let version):
-      clusterVersion = version
+      (clusterVersion, lastTraffic) = (version, nil)
+      serverAnswered(&actions)
       confirm(beat, &actions)
+    case .keptAlive(let beat): confirm(beat, &actions)
+    case .measured(let acknowledged, let received, let isSending):
+      measured((acknowledged, received), isSending, now, &actions)
     case .redirect(let address):
       actions.append(.prefer(address))
       actions.append(.disconnect)
@@ -269,7 +281,7 @@ struct WorkerState: Sendable {
     case .awaitingWelcome(let since): consider(since + welcomeTimeout)
     case .open:
       consider(nextBeatTime)
-      if let oldest = beats.first { consider(oldest.sent + beatTimeout) }
+      if !beats.isEmpty { consider(min(streamDeadline, nextMeasuringTime)) }
       if !isSingleChangePending {
         for change in changes where !change.isSent { consider(change.retryTime) }
       }

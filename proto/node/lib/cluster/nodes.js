@@ -76,6 +76,11 @@ class Nodes {
     return { error, response, leader: call.headers["carillon-leader"] };
   }
 
+  /** Sends later calls to a node over a new connection. @param {string} address */
+  retire(address) {
+    for (const channel of this.#channels) if (channel.address === address) channel.retire();
+  }
+
   close() {
     this.#isClosed = true;
     for (const channel of this.#channels) channel.close();
@@ -115,7 +120,7 @@ class Nodes {
       }
     }
     this.#watched.delete(address);
-    for (const channel of this.#channels) if (channel.address === address) channel.retire();
+    this.retire(address);
   }
 }
 

@@ -3,6 +3,7 @@
 /** @import { Attempts } from "./attempts" */
 const { CarillonError } = require("../errors");
 const { Attempt } = require("./attempt");
+const { Renewals } = require("./renewals");
 const { failure } = require("./reports");
 
 const DRAINING = "interrupted because the worker is draining";
@@ -32,12 +33,12 @@ class Session {
   #leaseEnd = 0;
   #drainTime = Infinity;
   #beatNumber = 0;
-  #beatTime = 0;
-  /** When each unconfirmed heartbeat was sent. @type {Map<number, number>} */
-  #beats = new Map();
+  #renewals = new Renewals(this.#ttl, 0);
   #missedWelcomes = 0;
   /** The number of streams in a row that were welcomed promptly, and then carried no further response. */
   #stuckStreams = 0;
+  /** The number of recent streams that stayed silent while another connection renewed the leases. */
+  #slowStreams = 0;
   /** The unanswered changes on this stream. @type {Set<number>} */
   #sent = new Set();
   /** Changes up to this one are sent one at a time, to find the one that made the cluster close a stream. */
@@ -71,9 +72,9 @@ class Session {
     const takesWork = this.stopTime === Infinity && !this.#isBlocked;
     const count = takesWork ? Math.max(0, this.description.capacity - this.attempts.usedSlots) : 0;
     if (count !== this.#credit) return { lastGrant, credit: { count: (this.#credit = count) } };
-    if (now >= this.#beatTime) {
-      this.#beats.set(++this.#beatNumber, now);
-      this.#beatTime = now + this.#ttl / 3;
+    if (now >= this.#renewals.beatTime) {
+      this.#renewals.beats.set(++this.#beatNumber, now);
+      this.#renewals.beatTime = now + this.#ttl / 3;
       return { sequence: this.#beatNumber, lastGrant, beat: { held: this.#held() } };
     }
     const [attempt] = this.attempts.outbox;
@@ -84,9 +85,24 @@ class Session {
     return attempt.change;
   }
 
+  /** Returns a renewal to send on another connection, once for each overdue heartbeat. @param {number} now */
+  keepAlive(now) {
+    if (!this.isOpen || !this.#renewals.takeKeepAlive(now)) return undefined;
+    return { session: this.#id, lastGrant: this.#lastGrant, held: this.#held() };
+  }
+
+  /** @param {api.KeepAliveResponse} response @param {number} sent @param {number} now */
+  keptAlive({ cancels }, sent, now) {
+    for (const cancel of cancels) this.#cancel(cancel, now);
+    this.#renewals.keptAliveTime = Math.max(this.#renewals.keptAliveTime, sent);
+    this.#leaseEnd = Math.max(this.#leaseEnd, sent + this.#ttl);
+  }
+
   /** @param {api.WorkResponse} response @param {number} now @param {number} wall The Unix time. */
   receive({ welcome, lease, results, beat, cancel, drain }, now, wall) {
     if (beat || results || (welcome && now > this.#helloTime + this.#ttl / 12)) this.#stuckStreams = 0;
+    this.#renewals.responseTime = now;
+    if (beat && now > Math.max(this.#helloTime, this.#renewals.keptAliveTime) + this.#ttl) this.#slowStreams = 0;
     if ((welcome ?? beat)?.capabilities?.features.length === 0) this.#owesCapabilities = true;
     if (beat?.machineVersion) this.attempts.machineVersion = beat.machineVersion;
     if (welcome) this.#welcome(welcome, now);
@@ -97,16 +113,17 @@ class Session {
       this.#sent.delete(sequence);
       this.attempts.answered(sequence, error && new CarillonError(error.code, error.message, error), now);
     }
-    for (const [number, time] of this.#beats) {
+    for (const [number, time] of this.#renewals.beats) {
       if (!beat || number > beat.confirmedSequence) break;
-      this.#beats.delete(number);
-      this.#leaseEnd = time + this.#ttl;
+      this.#renewals.beats.delete(number);
+      this.#leaseEnd = Math.max(this.#leaseEnd, time + this.#ttl);
     }
   }
 
   /** Returns the minimum pause before the next stream. @param {CarillonError} error @param {number} now */
   closed({ code, reason, message, retryAfter = 0 }, now) {
     const isStuck = this.isOpen && this.isSilent(now);
+    if (isStuck && this.#renewals.isStalled(now, this.#slowStreams, this.attempts)) this.#slowStreams += 1;
     if (isStuck) this.#stuckStreams += 1;
     else if (this.isSilent(now)) this.#missedWelcomes += 1;
     this.isOpen = false;
@@ -123,8 +140,9 @@ class Session {
     if (!isStuck || this.#stuckStreams < 3) return retryAfter;
     // Each `Hello` renews the session, so this worker would keep leases that it can never finish.
     this.attempts.warn(
-      "every stream to the cluster gets stuck after its first message, so this worker stays away " +
-        `for ${this.#ttl * 6} s to let other workers take over: check the MTU of the network`,
+      `the cluster accepted ${this.#stuckStreams} streams in a row but confirmed no heartbeat on them, ` +
+        `so this worker stays away for ${this.#ttl * 6} s to let other workers take over: ` +
+        "check 'clusterctl status' and the network between this host and the nodes",
     );
     return this.#ttl * 6;
   }
@@ -133,19 +151,21 @@ class Session {
   isSilent(now) {
     // Resuming is urgent and needs no commit. A new session needs one, and would be left behind.
     if (!this.isOpen) return now >= this.#helloTime + ((this.#id ? 2 : 8) << Math.min(this.#missedWelcomes, 2));
-    return now >= Math.min(this.#beatTime, ...this.#beats.values()) + this.#ttl / 3;
+    if (now >= this.#renewals.dueTime + this.#ttl / 3) return true;
+    return this.#renewals.isStalled(now, this.#slowStreams, this.attempts);
   }
 
   /** Takes no more leases, and interrupts the attempts after `seconds`. @param {number} seconds @param {number} now */
   stop(seconds, now) {
     this.stopTime = Math.min(this.stopTime, now + seconds);
     // Leases that are in flight arrive before the response to this heartbeat, and are handed back.
-    this.#beatTime = Math.min(this.#beatTime, now);
+    this.#renewals.beatTime = Math.min(this.#renewals.beatTime, now);
   }
 
   /** @param {number} now */
   isIdle(now) {
-    return this.attempts.held.size === 0 && !(this.isOpen && (this.#beats.size > 0 || now >= this.#beatTime));
+    const { beats, beatTime } = this.#renewals;
+    return this.attempts.held.size === 0 && !(this.isOpen && (beats.size > 0 || now >= beatTime));
   }
 
   /** @param {number} now @param {boolean} isBlocked Whether the handlers' event loop is blocked. */
@@ -186,8 +206,7 @@ class Session {
       for (const warning of warnings) this.attempts.warn(warning);
     }
     [this.#id, this.#ttl, this.#leaseEnd] = [session, ttl, this.#helloTime + ttl];
-    [this.isOpen, this.#missedWelcomes, this.#credit, this.#beatTime] = [true, 0, 0, now];
-    this.#beats.clear();
+    [this.isOpen, this.#missedWelcomes, this.#credit, this.#renewals] = [true, 0, 0, new Renewals(ttl, now)];
     if (!draining) this.#drainTime = Infinity;
     const tokens = new Set(stillHeld.map((one) => one.token));
     for (const [token, attempt] of this.attempts.held) {

@@ -1,5 +1,6 @@
 "use strict";
 // A worker's background thread, which gives the session its clock and its stream.
+const { randomBytes } = require("node:crypto");
 const { workerData } = require("node:worker_threads");
 const { QUIET_OUTAGE } = require("../cluster/caller");
 const { CarillonError } = require("../errors");
@@ -12,6 +13,7 @@ const { Session } = require("./session");
 
 const TICK_SECONDS = 0.05;
 const GOODBYE_SECONDS = 2;
+const KEEP_ALIVE_SECONDS = 60;
 const REFUSALS = ["UNAUTHENTICATED", "PERMISSION_DENIED", "INVALID_ARGUMENT", "OUT_OF_RANGE", "UNIMPLEMENTED"];
 
 const link = new Link();
@@ -24,6 +26,8 @@ const session = new Session({ ...workerData.hello, capacity: workerData.concurre
 let call;
 let address = "";
 let isLeaving = false;
+/** Whether new calls would use the stream's connection. */
+let isShared = false;
 
 function flush() {
   while (call && !isLeaving && !call.stream.writableNeedDrain) {
@@ -31,6 +35,20 @@ function flush() {
     if (!request) return;
     call.send(encode("WorkRequest", request));
   }
+}
+
+/** Renews the session on another connection if a heartbeat is overdue. A failure is left to `isSilent`. */
+async function keepAlive() {
+  const [stream, sent] = [call, now()];
+  const request = stream && session.keepAlive(sent);
+  if (!request) return;
+  if (isShared) caller.retire(address);
+  isShared = false;
+  // The padding fills a packet, so that a path that loses large packets does not pass for a slow one.
+  const metadata = { "carillon-padding": randomBytes(1200).toString("hex") };
+  const options = { seconds: KEEP_ALIVE_SECONDS, metadata, isBackground: true };
+  const { error, response } = await caller.send(address, "KeepAlive", encode("KeepAliveRequest", request), options);
+  if (!error && call === stream) session.keptAlive(decode("KeepAliveResponse", response, true), sent, now());
 }
 
 /** Keeps a stream open. Throws if the cluster refuses a worker that has never been connected. */
@@ -48,6 +66,7 @@ async function connect() {
   while (!isLeaving) {
     address = caller.members.preferred;
     call = caller.open(address, "Work", receive);
+    isShared = true;
     call.stream.on("drain", flush);
     call.send(encode("WorkRequest", session.hello(now())));
     const error = (await call.ended) ?? new CarillonError("UNAVAILABLE", `${address} ended the stream`);
@@ -65,6 +84,7 @@ async function connect() {
 async function keepTime() {
   for (let workTime = now(); ; await sleep(TICK_SECONDS)) {
     session.tick(now(), link.isBlocked);
+    void keepAlive();
     if (session.isSilent(now()) || caller.members.shouldLeave(address)) {
       call?.cancel(new CarillonError("UNAVAILABLE", `no response from ${address}`));
     }

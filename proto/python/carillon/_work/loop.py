@@ -21,6 +21,7 @@ from .._calls import QUIET_OUTAGE
 from .._errors import Error
 from .._nodes import Nodes, logger
 from .attempt import Attempt
+from .keep_alive import KeepAlive
 from .session import Session
 from .streams import DirectStream, PublicStream, Stream, Unsupported
 from .threads import Threads
@@ -62,6 +63,7 @@ class Loop:
         self._finished: deque[tuple[Attempt, api.WorkRequest]] = deque()
         self._reporting = threading.Lock()
         self._stream: Stream | None = None
+        self._keep_alive = KeepAlive(nodes)
         self._address = ""
         self._stream_type: type[Stream] = DirectStream
         self._is_leaving = self._has_left = self._has_connected = False
@@ -125,6 +127,10 @@ class Loop:
                         f"the worker is stopping; attempts still running: {len(session.running)}",
                         level,
                     )
+                if response := self._keep_alive.take_response():
+                    session.kept_alive(response, now)
+                if self._stream and (request := session.keep_alive(now)):
+                    self._keep_alive.send(self._address, request)
                 session.tick(now)
                 if self._stream and (
                     session.is_silent(now) or self._nodes.members.should_leave(self._address)
@@ -151,6 +157,7 @@ class Loop:
             error = self._read(address)
             with self._lock:
                 self._stream = None
+                self._keep_alive.close()
                 if self._is_leaving or self._ended.is_set():
                     return self._end()
                 if error.code in _REFUSALS and not self._has_connected:

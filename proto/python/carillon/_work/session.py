@@ -3,6 +3,7 @@
 - Every heartbeat and `Hello` lists each lease up to `last_grant` whose final report is not yet acknowledged.
 - A change (progress, a log chunk or a final report) is resent on each new stream until it gets a response.
 - A lease expires one time-to-live after the last message that the cluster has confirmed was *sent*.
+- An overdue heartbeat is repeated on another connection, because it may be waiting behind a large message.
 - A rejected completion waits or becomes a final failure, so the rejection never runs the handler again.
 """
 
@@ -24,6 +25,8 @@ MAX_ABANDONED = 64
 _MAX_UNANSWERED = 1024
 #: Limits the size of a batch, because a heartbeat may have to wait behind one.
 _MAX_BATCH_BYTES = 32 << 10
+#: A report gets enough time to arrive at this rate, which is 64 kbit/s.
+_MIN_BYTES_PER_SECOND = 8000
 _DRAINING = "interrupted because the worker is draining"
 _LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL")
 #: From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected.
@@ -62,6 +65,11 @@ class Session:
         self._missed_welcomes = 0
         #: The number of streams in a row that were welcomed promptly, and then carried no further response.
         self._stuck_streams = 0
+        #: The number of recent streams that stayed silent while another connection renewed the leases.
+        self._slow_streams = 0
+        #: When the last `KeepAlive` was sent, and when the last confirmed one was sent.
+        self._keep_alive_time = self._kept_alive_time = -math.inf
+        self._response_time = 0.0
         self._last_grant = self._sequence = self._beat_number = self._known_credit = 0
         self._hello_time = self._lease_end = self._beat_time = 0.0
         self._drain_time = math.inf
@@ -111,11 +119,50 @@ class Session:
             )
         return requests
 
+    def keep_alive(self, now: float) -> api.KeepAliveRequest | None:
+        """Returns a renewal to send on another connection, once for each overdue heartbeat."""
+        due = self._renewal_time()
+        if not self.is_open or now < due + self._ttl / 20 or self._keep_alive_time >= due:
+            return None
+        self._keep_alive_time = now
+        return api.KeepAliveRequest(
+            session=self._id, last_grant=self._last_grant, held=self._held()
+        )
+
+    def kept_alive(self, response: api.KeepAliveResponse, now: float) -> None:
+        """Handles the response to the last `keep_alive` of the current stream."""
+        for cancel in response.cancels:
+            self._cancel(cancel, now)
+        self._kept_alive_time = self._keep_alive_time
+        self._lease_end = max(self._lease_end, self._kept_alive_time + self._ttl)
+
+    def _heartbeat_time(self) -> float:
+        return min(self._beats.values(), default=self._beat_time)
+
+    def _renewal_time(self) -> float:
+        """When the oldest renewal that no connection has confirmed was due."""
+        return max(self._heartbeat_time(), self._kept_alive_time + self._ttl / 3)
+
+    def _is_stalled(self, now: float) -> bool:
+        """Whether the stream has been silent for longer than a large message may take.
+
+        grpcio does not reveal whether bytes are moving, so the time doubles if it was too short.
+        """
+        silence = now - max(self._heartbeat_time(), self._response_time)
+        silence -= self._ttl * (3 << min(self._slow_streams, 3))
+        if silence < 0:
+            return False
+        changes = [one.change for one in self._changes.values() if one.change is not None]
+        return silence >= sum(one.ByteSize() for one in changes) / _MIN_BYTES_PER_SECOND
+
     def receive(self, response: api.WorkResponse, now: float, wall: float) -> None:
         kind = response.WhichOneof("message")
         is_late = kind == "welcome" and now > self._hello_time + self._ttl / 12
         if is_late or kind in ("beat", "results"):
             self._stuck_streams = 0
+        self._response_time = now
+        if kind == "beat" and now > max(self._hello_time, self._kept_alive_time) + self._ttl:
+            self._slow_streams = 0
         if kind == "lease":
             self._lease(response.lease, now)
         elif kind == "results":
@@ -127,7 +174,7 @@ class Session:
                 )
         elif kind == "beat":
             for number in [one for one in self._beats if one <= response.beat.confirmed_sequence]:
-                self._lease_end = self._beats.pop(number) + self._ttl
+                self._lease_end = max(self._lease_end, self._beats.pop(number) + self._ttl)
             self._machine_version = response.beat.machine_version or self._machine_version
             self._offer_capabilities(response.beat)
         elif kind == "cancel":
@@ -141,6 +188,7 @@ class Session:
         """Returns the minimum number of seconds before the next stream."""
         is_stuck = self.is_open and self.is_silent(now)
         self._stuck_streams += is_stuck
+        self._slow_streams += is_stuck and self._is_stalled(now)
         if not self.is_open and self.is_silent(now):
             self._missed_welcomes += 1
         self.is_open = False
@@ -166,8 +214,9 @@ class Session:
             return error.retry_after or 0
         # Each `Hello` renews the session, so this worker would keep leases that it can never finish.
         self._warn(
-            "every stream to the cluster gets stuck after its first message, so this worker stays away "
-            f"for {self._ttl * 6:g} s to let other workers take over: check the MTU of the network"
+            f"the cluster accepted {self._stuck_streams} streams in a row but confirmed no heartbeat on them, "
+            f"so this worker stays away for {self._ttl * 6:g} s to let other workers take over: "
+            "check 'clusterctl status' and the network between this host and the nodes"
         )
         return self._ttl * 6
 
@@ -179,7 +228,7 @@ class Session:
             return now >= self._hello_time + (
                 (2 if self._id else 8) << min(self._missed_welcomes, 2)
             )
-        return now >= min(self._beats.values(), default=self._beat_time) + self._ttl / 3
+        return now >= self._renewal_time() + self._ttl / 3 or self._is_stalled(now)
 
     def forget(self, now: float) -> None:
         for attempt in list(self.attempts.values()):
@@ -194,6 +243,7 @@ class Session:
         self._id, self._ttl = welcome.session, seconds(welcome.ttl)
         self._lease_end = self._hello_time + self._ttl
         self._beats, self._beat_time, self._known_credit = {}, now, 0
+        self._keep_alive_time = self._kept_alive_time = -math.inf
         if not welcome.draining:
             self._drain_time = math.inf
         still_held = {lease.token for lease in welcome.still_held}
