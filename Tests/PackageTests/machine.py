@@ -24,7 +24,8 @@ ENVIRONMENT = {
     "DEBIAN_FRONTEND": "noninteractive",
 }
 # The manual is written for somebody who is not root and answers apt's question.
-PRELUDE = 'sudo() { "$@"; }; apt() { apt-get --yes "$@"; }; cd /srv; '
+PRELUDE = """sudo() { if [ "$1" = -u ]; then runuser -u "$2" -- "${@:3}"; else "$@"; fi; }
+apt() { apt-get --yes "$@"; }; cd /srv; """
 
 
 def run(*command: object, status: int | None = 0, stdin=subprocess.DEVNULL, **options) -> str:
@@ -54,10 +55,10 @@ def until(what: str, holds: Callable[[], object], seconds: float = 90) -> None:
         time.sleep(0.1)
 
 
-def manual(heading: str) -> list[str]:
-    """Returns the sh blocks under a heading of docs/start/install.md."""
-    section = (REPOSITORY / "docs/start/install.md").read_text().split(f"\n## {heading}\n")[1]
-    return re.findall(r"\n```sh\n(.*?)```", section.split("\n## ")[0], re.DOTALL)
+def manual(heading: str, page: str = "start/install.md") -> list[str]:
+    """Returns the shell blocks under a heading of a page in docs."""
+    section = (REPOSITORY / "docs" / page).read_text().split(f"\n## {heading}\n")[1]
+    return re.findall(r"\n```(?:ba)?sh\n(.*?)```", section.split("\n## ")[0], re.DOTALL)
 
 
 def own_control_group() -> Path:
@@ -196,15 +197,23 @@ def deb_of_version(version: str) -> Path:
 
 def connect(machines: list[Machine]) -> None:
     """Gives the machines 10.0.0.1 and up, on a bridge inside the first one's network namespace."""
+    for number, machine in enumerate(machines, 1):
+        plug(machine, number, machines[0])
+
+
+def plug(machine: Machine, number: int, hub: Machine) -> None:
+    """Gives a machine the address 10.0.0.NUMBER on the hub's bridge. Plug in the hub first."""
 
     def ip(machine: Machine, words: str) -> None:
         run("nsenter", f"--target={machine.pid}", "--net", "ip", *words.split())
 
-    hub = machines[0]
-    ip(hub, "link add eth0 type bridge")
-    for number, machine in enumerate(machines, 1):
-        if machine is not hub:
-            ip(hub, f"link add port{number} type veth peer name eth0 netns {machine.pid}")
-            ip(hub, f"link set port{number} master eth0 up")
-        ip(machine, f"address add 10.0.0.{number}/24 dev eth0")
-        ip(machine, "link set eth0 up")
+    # A replacement keeps the hardware address, so that no neighbour has to forget the old one.
+    address = f"address 02:00:00:00:00:{number:02x}"
+    if machine is hub:
+        ip(hub, f"link add eth0 {address} type bridge")
+    else:
+        port = f"port{machine.pid}"
+        ip(hub, f"link add {port} type veth peer name eth0 {address} netns {machine.pid}")
+        ip(hub, f"link set {port} master eth0 up")
+    ip(machine, f"address add 10.0.0.{number}/24 dev eth0")
+    ip(machine, "link set eth0 up")

@@ -54,5 +54,5 @@ run_schedule() {
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover languages neighbours "$demanding" version-rules
+  alone "$first" load failover languages story neighbours "$demanding" version-rules
 }

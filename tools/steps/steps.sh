@@ -80,7 +80,7 @@ step_setup() {
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
   tools/setup "${flags[@]}"
-  if is_selected package && is_root; then
+  if { is_selected package || is_selected story; } && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
       echo "the step 'package' will try again to create the test root file system"
   fi
@@ -374,6 +374,12 @@ step_languages() { python_tests library test_languages; }
 
 describe swift-library full library "a package outside the checkout that depends on the library by a git URL"
 step_swift_library() { tests Tests/PackageTests/swift-library $bin; }
+
+describe story full package "as root: the manual's procedures on a busy cluster, from one machine to a restore"
+step_story() {
+  is_root || { skip "the package tests need root"; return; }
+  tests Tests/PackageTests/run --bin $bin test_story
+}
 
 describe version-rules full releases "shifting each rule of the newest released machine version fails a replay"
 step_version_rules() { tests tools/shift-rules; }
