@@ -54,10 +54,9 @@ struct MemberDrain: ClusterCommand {
           if reason != shown { Terminal.printError("waiting for \(reason)") }
           (answered, shown) = (TimeText.now(), reason)
         }
-      } catch let problem as Problem
-        where problem.isUnanswered || problem.status == .tryAgain
-        || problem.code.hasPrefix("ALREADY_EXISTS")
-      {
+      } catch let problem as Problem {
+        let lostTurn = problem.status == .tryAgain || problem.code.hasPrefix("ALREADY_EXISTS")
+        guard problem.isUnanswered || lostTurn else { throw problem }
         if cluster.limit == nil, TimeText.now() - answered >= DrainWatch.patience { throw problem }
         shown = "the cluster (\(problem.message))"
       }
@@ -88,6 +87,7 @@ struct RestartPlan {
   var turn: Pool?
   var workers: [Worker] = []
   var host: Host?
+  var running: [String] { workers.flatMap(\.leases).map(\.execution) }
 
   var nextStep: Step {
     let (now, since) = (status.time ?? .epoch, Instant(microseconds: Int64(label("time")) ?? 0))
@@ -127,8 +127,6 @@ struct RestartPlan {
     let request = DrainWorkerRequest(worker: active.id, note: Self.note)
     return .write((Methods.WorkerService.drainWorker, request))
   }
-
-  var running: [String] { workers.flatMap(\.leases).map(\.execution) }
 
   /// Ends the node's drain and its turn, but no drain that has another reason.
   var cancellation: [Write] {

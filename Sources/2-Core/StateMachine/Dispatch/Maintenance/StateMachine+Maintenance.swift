@@ -115,13 +115,10 @@ extension StateMachine {
   /// Returns whether a job has too few hosts because an operator has drained a host or a worker.
   func waitsForDrain(_ job: Int32, in queue: Int32) -> Bool {
     guard version.follows(.drainsExcuseRuns) else { return false }
-    let drained =
-      hosts.maintenance.all.map { workers(onHost: $0.host) }
-      + sessions.sessions.filter(\.isDraining).map { [$0] }
-    return !drained.isEmpty
-      && demands(ofJob: job, queue: queue).contains { demand in
-        drained.contains { depends(demand, on: $0) }
-      }
+    var drained = hosts.maintenance.all.map { workers(onHost: $0.host) }
+    drained += sessions.sessions.filter(\.isDraining).map { [$0] }
+    let needs = drained.isEmpty ? [] : demands(ofJob: job, queue: queue)
+    return needs.contains { demand in drained.contains { depends(demand, on: $0) } }
   }
 
   mutating func advanceMaintenance(_ output: inout ApplyOutput) {
