@@ -192,7 +192,7 @@ add(
     module("Sandbox", ["Files", "CLinux", "SystemClock", "Units"]),
     module(
       "Telemetry", ["Files", "CLinux", "SystemClock", "Units", logging, metrics, http1] + nio),
-    module("Curl", ["CCurl", "Files", "Units"]),
+    module("Curl", ["CCurl", "Files", "Units", .product(name: "Crypto", package: "swift-crypto")]),
     // Separate from `Telemetry`, so that `clusterctl` and the client library do not link libcurl.
     module("TraceExport", ["CCurl", "Curl", "Telemetry", "Units", logging] + nio + tls),
     module("Archives", ["CArchive", "Units"]),

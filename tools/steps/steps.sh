@@ -237,7 +237,7 @@ step_launchers() {
   [ "$full" = no ] || python_tests launchers slow_commands
 }
 
-describe bucket slow clients "logs in SeaweedFS: every reader, outages, a new leader and a restored copy"
+describe bucket slow clients "logs in SeaweedFS and a mock of S3: every reader, outages, a new leader and a restored copy"
 step_bucket() { python_tests bucket; }
 
 describe teams slow clients "teams on one cluster: their boundaries, their files in git, and every method and page"

@@ -229,6 +229,9 @@ struct ServiceContext {
         guard case .failure(let failure) = $0.result else { return call.finish($0) }
         reject(call, kind, failure, at: $0.position)
       }
+    case .updateSettings:
+      let shared = node.readMachine { AnswerWarnings(aboutBucketsOf: $0) }
+      submit(command, after: check, for: call) { call.finish($0.with(warnings).with(shared)) }
     case .updateSchedule:
       submit(command, after: check, for: call) { call.finish(withSyncWarning($0).with(warnings)) }
     case let kind

@@ -11,7 +11,8 @@ public enum Services {
   public static func register(on node: Node, into router: inout Router) {
     node.clientFailure = { [unowned node] in $0.failure($0.sentence(namingPeopleIn: node.access)) }
     let context = ServiceContext(node: node)
-    let diagnosis = Diagnosis(node: node, probe: HostProbe(node: node))
+    let diagnosis = Diagnosis(
+      node: node, probe: HostProbe(node: node), buckets: BucketTransfers(node, patience: 3))
     JobService(context: context).register(into: &router)
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)

@@ -29,6 +29,20 @@ struct SettingsService {
   }
 }
 
+extension AnswerWarnings {
+  /// Warns if an update moves to a new bucket that has the secret of a bucket with logs.
+  init(aboutBucketsOf machine: borrowing StateMachine) {
+    self.init(Settings.self) { [before = machine.logBucket, used = machine.bucketsWithLogs] in
+      guard let new = $0.logBucket, !["", before.url].contains(new.url),
+        let old = used.first(where: { $0.secret == new.secret && $0.url != new.url })
+      else { return }
+      $0.warnings.append(
+        "the logs in \(old.url) still need the secret '\(old.secret)': if the new bucket has "
+          + "another key, store it under another name, and set log_bucket.secret to that name")
+    }
+  }
+}
+
 extension LogBucket {
   fileprivate func check() throws(Failure) {
     do { if !url.isEmpty { _ = try BucketClient.parse(url) } } catch {

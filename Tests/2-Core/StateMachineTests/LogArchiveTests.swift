@@ -382,18 +382,55 @@ struct LogArchiveTests {
     #expect(isClean)
   }
 
+  private mutating func continueAsNewCluster(after cause: RecoverCommand.Cause) {
+    let command = RecoverCommand(
+      cause, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: .epoch, note: "",
+      holds: false)
+    node.propose(.recover, command.encoded())
+    cluster += "-next"
+  }
+
+  /// A restored copy does not gain the original's objects by being recovered.
+  @Test(arguments: [false, true])
+  mutating func recoveredClusterDeletesTheObjectsThatItOwned(wasRestored: Bool) throws {
+    use("one")
+    let id = try run()
+    try settle()
+    if wasRestored { continueAsNewCluster(after: .restore) }
+    continueAsNewCluster(after: .quorumLoss)
+    try delete(id)
+    try settle()
+    #expect(objects.count == (wasRestored ? 1 : 0))
+  }
+
+  @Test mutating func onlyAnUnprovenBucketGetsAProbeThatWrites() throws {
+    func probes(_ test: Self, nonce: UInt64) throws -> [String] {
+      let planned = LogRound(test.node.machine)
+      var round = try #require(planned)
+      _ = round.begin([], cluster: "c", probes: true, nonce: nonce)
+      return round.transfers.map { "\($0.object) \($0.content != nil) \($0.deletes)" }
+    }
+    use("one")
+    try run()
+    #expect(try probes(self, nonce: 1) == ["c/probe-1 true true"])
+    try settle()
+    #expect(try probes(self, nonce: 2) == ["c/probe-2 false false"])
+    down = ["one"]
+    try settle()
+    #expect(try probes(self, nonce: 3) == ["c/probe-3 true true"] && failing == ["one"])
+    use("two")
+    try settle()
+    #expect(try probes(self, nonce: 4) == ["c/probe-4 false false", "c/probe-4 false false"])
+  }
+
   @Test mutating func restoredClusterDeletesInheritedObjectsOnlyWhenTold() throws {
     use("one", adopts: true)
     let id = try run()
     let before = try pages(id)
     try settle()
     let original = objects
-    let restore = RecoverCommand(
-      .restore, from: ClusterID(high: 4, low: 5), index: LogIndex(77), term: Term(1),
-      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: .epoch, note: "",
-      holds: false)
-    node.propose(.recover, restore.encoded())
-    cluster = "second"
+    continueAsNewCluster(after: .restore)
     let own = try run()
     try settle()
     #expect(try pages(id) == before && objects.count == 2)

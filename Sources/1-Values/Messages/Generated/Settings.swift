@@ -185,8 +185,8 @@ public struct LogBucket: WireMessage {
   public var secret: String = ""
   /// How long a log stays in the cluster after its execution has ended. The default is 1 hour.
   public var moveAfter: TimeSpan?
-  /// If true, a restored or recovered cluster also deletes the expired objects of the cluster that it was
-  /// made from. Set it only if that cluster is gone for good. Every restore or recovery resets it.
+  /// If true, a restored cluster also deletes the expired objects of the cluster that it was made from.
+  /// Set it only if that cluster is gone for good. Every restore resets it.
   public var deleteInherited: Bool = false
 
   public init(url: String = "", region: String = "", secret: String = "", moveAfter: TimeSpan? = nil, deleteInherited: Bool = false) {

@@ -1789,7 +1789,7 @@ extension Comments {
     carillon.v1.ListWorkersResponse.note Set if the search stopped before it had filled the page.
     carillon.v1.ListWorkersResponse.workers The workers in this page.
     carillon.v1.LogBucket An S3-compatible bucket for logs.
-    carillon.v1.LogBucket.delete_inherited If true, a restored or recovered cluster also deletes the expired objects of the cluster that it was made from. Set it only if that cluster is gone for good. Every restore or recovery resets it.
+    carillon.v1.LogBucket.delete_inherited If true, a restored cluster also deletes the expired objects of the cluster that it was made from. Set it only if that cluster is gone for good. Every restore resets it.
     carillon.v1.LogBucket.move_after How long a log stays in the cluster after its execution has ended. The default is 1 hour.
     carillon.v1.LogBucket.region The region that requests are signed for. The default is `us-east-1`.
     carillon.v1.LogBucket.secret The name of the secret that holds the credentials, as `ACCESS_KEY_ID:SECRET_ACCESS_KEY`.

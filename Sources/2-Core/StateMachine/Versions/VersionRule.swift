@@ -410,6 +410,8 @@ public struct VersionRule: Sendable {
   public static let drainsExcuseRuns = VersionRule(since: .v12)
   /// Of the late runs that are due together, the oldest no longer makes the others be skipped.
   public static let newestLateRun = VersionRule(since: .v12)
+  /// A cluster that is recovered from a data directory still owns its objects in the log buckets.
+  public static let recoveryKeepsLogObjects = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -10,11 +10,12 @@ internal import Units
 struct Diagnosis {
   let node: Node
   let probe: HostProbe
+  let buckets: BucketTransfers
 
   /// How long to wait for the other members to report their status.
   static let memberPatience = TimeSpan.seconds(2)
-  /// How long to wait for another member's own diagnosis.
-  static let relayPatience = HostProbe.patience + .seconds(2)
+  /// How long to wait for another member's own diagnosis, which also tests the log bucket.
+  static let relayPatience = HostProbe.patience + .seconds(3)
 
   func start(_ request: DiagnoseRequest, _ call: NodeCall) throws(Failure) {
     // The leader's own calls have no rights, and get only the checks of this node.
@@ -55,10 +56,14 @@ struct Diagnosis {
     var facts = ownFacts()
     facts.members = node.status().members.map { Facts.Member(name: node.name(of: $0.id)) }
     facts.secretKeys = KeySurvey(node: node).own
-    probe.measure { host in
-      facts.host = host
+    measure { host, bucket in
+      (facts.host, facts.bucketAccess) = (host, bucket)
       completion(Findings(facts: facts).ofNode)
     }
+  }
+
+  private func measure(_ completion: @escaping (HostFacts?, _ bucket: Finding?) -> Void) {
+    buckets.check { bucket in probe.measure { completion($0, bucket) } }
   }
 
   private func diagnose(_ call: NodeCall) {
@@ -83,8 +88,8 @@ struct Diagnosis {
       facts.secretKeys = keys
       arrived()
     }
-    probe.measure { host in
-      facts.host = host
+    measure { host, bucket in
+      (facts.host, facts.bucketAccess) = (host, bucket)
       arrived()
     }
     askMembers(call) { members, leaderStatus in

@@ -98,6 +98,7 @@ struct Facts {
   var trial = WorkerTrial()
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?
+  var bucketAccess: Finding?
   /// The leader's own status, or nil if no leader responded.
   var leaderStatus: ClusterStatus?
   var leaderWarnings: [Warning] { leaderStatus?.codedWarnings ?? [] }

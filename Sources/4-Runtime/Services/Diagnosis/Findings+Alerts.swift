@@ -39,6 +39,14 @@ extension Findings {
     warning(about: .failingLogBucket, facts.alerts?.buckets.map(\.subject), "Also failing")
   }
 
+  /// Returns the members that reach the bucket and are fit to lead, unless the leader reaches it too.
+  static func standIns(for leader: String, in survey: [DiagnoseResponse]) -> Set<String> {
+    let reaching = Set(survey.filter { $0.check == "bucket" && $0.verdict == .good }.map(\.node))
+    let needed = ["member", "clock", "lag", "progress", "disk", "keyfile", "restart"]
+    let unfit = survey.filter { needed.contains($0.check) && $0.verdict != .good }.map(\.node)
+    return reaching.contains(leader) ? [] : reaching.subtracting(unfit)
+  }
+
   var tokens: Finding? {
     warning(about: .expiringToken, facts.alerts?.tokens.map(\.principal), "Also expiring")
   }

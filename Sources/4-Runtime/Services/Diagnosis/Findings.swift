@@ -40,6 +40,7 @@ struct Findings {
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
       certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
       trial?.of(name, "trial"), facts.time?.of(name, "time"), restart?.of(name, "restart"),
+      facts.bucketAccess?.of(name, "bucket"),
     ]
     return found.compactMap { $0 }
   }

@@ -5,7 +5,7 @@ internal import Units
 
 /// Runs the checks of `clusterctl doctor` on the leader, and proposes what `ClusterMonitor` decides.
 final class SelfCheck {
-  private let diagnosis: Diagnosis
+  let diagnosis: Diagnosis
   private var monitor = ClusterMonitor()
   private var term = Term(0)
   /// A change of the notification settings starts a round at once.

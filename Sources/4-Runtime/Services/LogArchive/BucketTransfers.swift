@@ -1,6 +1,9 @@
 internal import Curl
+internal import GRPC
 internal import Messages
+internal import NIOCore
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// Runs requests to buckets on a limited number of threads, with the credentials that are stored now.
@@ -17,6 +20,22 @@ final class BucketTransfers {
   }
 
   var isFull: Bool { tasks.count >= 64 }
+
+  /// Tests the current bucket for `doctor`. A problem is only advice, because other nodes stand in.
+  func check(then done: @escaping (Finding?) -> Void) {
+    let bucket = node.readMachine { $0.logBucket } ?? LogBucket()
+    if bucket.url.isEmpty { return done(nil) }
+    var done: Optional = done
+    let remedy = "check the key, its rights, and this node's connection to the bucket"
+    // libcurl's own timeouts do not end the wait for a name server.
+    node.turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(2)) {
+      done.take()?(.advice("the log bucket did not respond within 2 seconds", remedy))
+    }
+    run([(bucket, { @Sendable in try $0.expectMissing("probe-missing") })]) {
+      let failed = $0[0].error.map { Finding.advice("the log bucket failed a test: \($0)", remedy) }
+      done.take()?(failed ?? .good("the log bucket responds"))
+    }
+  }
 
   func run(_ requests: [(bucket: LogBucket, work: Work)], then done: @escaping ([Outcome]) -> Void)
   {
@@ -40,8 +59,8 @@ final class BucketTransfers {
     }
   }
 
-  /// Stops at the first failure other than a lost object. That failure also stands for the remaining
-  /// requests.
+  /// Stops at the first failure that concerns more than its object. That failure also stands for the
+  /// remaining requests.
   private static func perform(
     _ works: [Work], connect: @escaping @Sendable () throws -> BucketClient
   ) async -> [Outcome] {
@@ -53,7 +72,7 @@ final class BucketTransfers {
           for work in works {
             do {
               results.append(.success(try work(client)))
-            } catch let problem as BucketClient.Problem where problem.isLoss {
+            } catch let problem as BucketClient.Problem where problem.concernsOneObject {
               results.append(.failure(problem))
             }
           }
@@ -63,4 +82,8 @@ final class BucketTransfers {
       if !isStarted { caller.resume(returning: [.failure(.init("cannot start a thread"))]) }
     }
   }
+}
+
+extension BucketTransfers.Outcome {
+  var error: String? { if case .failure(let problem) = self { problem.message } else { nil } }
 }

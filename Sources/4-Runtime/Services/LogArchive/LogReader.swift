@@ -1,4 +1,5 @@
 internal import Curl
+internal import GRPC
 internal import Messages
 internal import Node
 internal import StateMachine
@@ -42,7 +43,9 @@ final class LogReader {
             cache.blocks[block.hash] = try outcome.get()
           } catch {
             let failure = block.failure(error, in: locations[block.bucket])
-            guard error.isLoss, query.showsLosses else { return finish(.failure(failure)) }
+            guard error.concernsOneObject, query.showsLosses else {
+              return relay(query, for: error.kind == .lost ? nil : call, or: failure, finish)
+            }
             // The substitute is not cached, because the object may be restored.
             query.logBlocks?[block.hash] = block.substitute(saying: failure.message)
             continue
@@ -51,6 +54,24 @@ final class LogReader {
           query.logBlocks?[block.hash] = cache.blocks[block.hash]
         }
         self.query(query, .stale, for: call, completion: completion)
+      }
+    }
+  }
+
+  /// Asks the other members with the caller's credentials, because they may reach the bucket.
+  private func relay(
+    _ query: Query, for call: NodeCall?, or failure: Failure,
+    _ finish: @escaping (Result<Bytes, Failure>) -> Void
+  ) {
+    var waiting = Set(node.status().members.map(\.id)).subtracting([node.id])
+    let mayRelay = call?.requester.isForwarded == false && query.kind == .listLogs
+    guard mayRelay, !waiting.isEmpty else { return finish(.failure(failure)) }
+    let (method, end) = (Methods.ExecutionService.listLogs, node.turn.now + .seconds(4))
+    for id in waiting {
+      node.collect(from: id, method, query.body, for: call, limit: 1, deadline: end) { pages, _ in
+        guard waiting.remove(id) != nil, !pages.isEmpty || waiting.isEmpty else { return }
+        waiting = []
+        finish(pages.first.map { .success($0) } ?? .failure(failure))
       }
     }
   }
@@ -74,9 +95,10 @@ extension LogBlock {
     let cause =
       bucket.map { "\($0.url): \(problem.message)" } ?? "its bucket, whose secret was deleted"
     let step =
-      problem.isLoss ? "restore the object, if you have a copy" : "check the bucket and try again"
+      problem.kind == .lost
+      ? "restore the object, if you have a copy" : "check the bucket and try again"
     return Failure(
-      problem.isLoss ? .dataLoss : .failedPrecondition, .logUnavailable,
+      problem.kind == .lost ? .dataLoss : .failedPrecondition, .logUnavailable,
       "cannot read the log object \(object) from \(cause); \(step)")
   }
 }

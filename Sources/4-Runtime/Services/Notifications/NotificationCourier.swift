@@ -39,7 +39,7 @@ final class NotificationCourier {
     self.selfCheck = selfCheck
     nextAuditMasking = node.turn.now + .minutes(1)
     heartbeat = Heartbeat(node, transfers)
-    logMover = LogMover(node)
+    logMover = LogMover(node, selfCheck.diagnosis)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
   }

@@ -100,6 +100,12 @@ struct SecretService {
         logs
         """)
     }
+    let buckets = secret.value.isEmpty ? [] : node.readMachine { $0.bucketsWithLogs } ?? []
+    if let bucket = buckets.first(where: { $0.secret == secret.name }) {
+      warnings.append(
+        "the logs in \(bucket.url) are readable only if this value is a key for that bucket: "
+          + "store the key of another bucket under another name")
+    }
     let users = node.readMachine {
       $0.sealedSecret(named: secret.name) == nil
         ? nil : $0.users(ofSecret: secret.name, for: caller)

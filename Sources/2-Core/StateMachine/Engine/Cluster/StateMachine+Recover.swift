@@ -22,7 +22,7 @@ extension StateMachine {
       output.delete(Keys.key(.member, member.node.rawValue))
     }
     members = [command.member]
-    inheritLogBuckets(&output)
+    inheritLogBuckets(after: command.cause, &output)
     if command.holds { heldSince = time }
     if command.holds, version.follows(.releaseOptions) {
       restore.running = Array(

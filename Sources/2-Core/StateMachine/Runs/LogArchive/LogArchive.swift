@@ -80,6 +80,11 @@ extension StateMachine {
     }
   }
 
+  package var logBucket: LogBucket { settings.logBucket }
+  package var bucketsWithLogs: [LogBucket] {
+    logArchive.buckets.filter { $0.objects > 0 }.compactMap { logLocations[$0.id] }
+  }
+
   func checkNew(_ bucket: LogBucket) throws(Refusal) {
     guard bucket != settings.logBucket, !bucket.url.isEmpty else { return }
     guard !bucket.secret.isEmpty else { throw .required("settings.log_bucket.secret") }
@@ -101,8 +106,10 @@ extension StateMachine {
     logArchive.write(&output)
   }
 
-  /// After a restore, the original cluster may still be running and need its objects.
-  mutating func inheritLogBuckets(_ output: inout ApplyOutput) {
+  /// After a restore, the original cluster may still be running and need its objects. A recovery
+  /// abandons the original.
+  mutating func inheritLogBuckets(after cause: RecoverCommand.Cause, _ output: inout ApplyOutput) {
+    guard cause == .restore || !version.follows(.recoveryKeepsLogObjects) else { return }
     guard !logArchive.buckets.isEmpty else { return }
     for index in logArchive.buckets.indices { logArchive.buckets[index].isInherited = true }
     settings.logBucket.deleteInherited = false

@@ -12,6 +12,7 @@ package struct LogRound: Sendable {
     package var object: String
     /// The bytes to upload and verify.
     package var content: Bytes?
+    /// A transfer that neither uploads nor deletes only checks that the bucket responds.
     package var deletes = true
     var changesOnSuccess: [StoreRecord] = []
   }
@@ -24,7 +25,7 @@ package struct LogRound: Sendable {
 
   package private(set) var archive: LogArchive
   package let locations: [UInt64: LogBucket]
-  /// The transfers with content come first, beginning with the probe.
+  /// The transfers with content come first, beginning with a probe that writes.
   package private(set) var transfers: [Transfer] = []
   private let setting: LogBucket
 
@@ -89,7 +90,10 @@ package struct LogRound: Sendable {
   }
 
   /// Returns nil if the round has nothing to do except for probes.
-  package mutating func begin(_ survey: Bytes, cluster: String, probes: Bool) -> Command? {
+  /// - Parameter nonce: makes the name of a probe unique, because buckets limit the versions of a name.
+  package mutating func begin(_ survey: Bytes, cluster: String, probes: Bool, nonce: UInt64 = 0)
+    -> Command?
+  {
     // A failing bucket gets its deletions with each probe, because it may be failing for lack of space.
     let due = writable.filter { $0.isReady || probes }.map(\.id)
     var records = StoreRecord.list(survey[...]) ?? []
@@ -123,10 +127,11 @@ package struct LogRound: Sendable {
       archive.buckets.removeAll { [setting] in $0.objects == 0 && !$0.isCurrent(setting) }
     }
     for bucket in writable where probes || !bucket.isReady && bucket.error.isEmpty {
-      let content = bucket.isCurrent(setting) ? Bytes("probe".utf8) : nil
-      let name = "\(cluster)/probe-\(bucket.id)"
-      let index = content == nil ? transfers.count : 0
-      transfers.insert(Transfer(bucket: bucket.id, object: name, content: content), at: index)
+      // A working bucket is only read, because each write or deletion may leave a version behind.
+      let writes = bucket.isCurrent(setting) && !bucket.isReady
+      let (name, content) = ("\(cluster)/probe-\(nonce)", writes ? Bytes("probe".utf8) : nil)
+      let probe = Transfer(bucket: bucket.id, object: name, content: content, deletes: writes)
+      transfers.insert(probe, at: writes ? 0 : transfers.count)
     }
     return found.isEmpty && archive == before ? nil : command(changes)
   }
