@@ -123,7 +123,9 @@ void carillon_report_crashes(void) {
 }
 
 void carillon_report_stack_overflow(void) {
-  stack_t stack = {.ss_sp = malloc(128 << 10), .ss_size = 128 << 10};
+  static _Thread_local stack_t stack;
+  if (stack.ss_sp) return;
+  stack = (stack_t){.ss_sp = malloc(128 << 10), .ss_size = 128 << 10};
   if (stack.ss_sp) sigaltstack(&stack, NULL);
 }
 

@@ -69,6 +69,25 @@ struct LongTurnTests {
     #expect(uncounted(100, until: 2_000) == .milliseconds(100))
   }
 
+  /// Without a spare stack, an overflow in a parser ends the process without a crash report.
+  @Test func otherThreadsHaveASpareStack() async throws {
+    let cluster = try await NodeCluster.start(1)
+    let size: Int = await withCheckedContinuation { done in
+      cluster.nodes[0]?.onLoop { node in
+        node.runInBackground { () -> Int in
+          var stack = unsafe stack_t()
+          unsafe sigaltstack(nil, &stack)
+          return unsafe stack.ss_size
+        } then: {
+          done.resume(returning: $0)
+        }
+      }
+    }
+    #expect(size == 128 << 10)
+    await cluster.stopAll()
+    try await cluster.shutDown()
+  }
+
   @Test func otherThreadsTakeABoundedNumberOfBytes() async throws {
     let cluster = try await NodeCluster.start(1)
     let taken = await withCheckedContinuation { done in

@@ -1,3 +1,4 @@
+import CLinux
 import GRPC
 import Glibc
 import NIOCore
@@ -60,6 +61,7 @@ extension Node {
       // Setting the priority every time is cheaper than remembering whether this thread has done
       // so.
       _ = setpriority(Int32(PRIO_PROCESS.rawValue), 0, Node.niceness)
+      carillon_report_stack_overflow()
       return work()
     }
     .assumeIsolated().whenSuccess(then)
