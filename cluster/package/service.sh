@@ -70,10 +70,13 @@ report_attempts() {
     print "  " ($2 == "~" ? "a launcher, or a process for functions, which may be idle" : "job " $2 ", execution " $3)
   }')
   [ -n "$attempts" ] || return 0
-  case $1 in carillon.service) kind=member ;; *) kind=worker ;; esac
+  case $1 in
+    carillon.service) advice="drain the member before a restart: see 'clusterctl member drain --help'" ;;
+    *) advice="drain the worker before a restart: see 'clusterctl worker drain --help'" ;;
+  esac
   echo "carillon: restarting $1 interrupts these attempts, unless they end within its drain time:
 $attempts
-  To let attempts finish, drain the $kind before a restart: see 'clusterctl $kind drain --help'." >&2
+  To let attempts finish, $advice." >&2
 }
 
 # last_words UNIT SINCE: prints the last lines that the unit has logged since the Unix time SINCE.
