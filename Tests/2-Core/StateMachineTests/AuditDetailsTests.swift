@@ -42,7 +42,7 @@ import Units
       let schedule = Schedule(name: name, job: "ours", timing: .cron("@daily"), payload: payload)
       #expect(node.send(.createSchedule, CreateScheduleRequest(schedule: schedule)).isSuccess)
     }
-    #expect(node.records(.audit).count { $0.value.count > large.count } == 1)
+    #expect(node.records(.unmaskedAudit).count { $0.value.count > large.count } == 1)
     #expect(
       events("job = ours").first?.changes.map(\.field) == ["version", "schedules.small.cron"])
   }

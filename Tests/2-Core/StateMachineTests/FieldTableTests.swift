@@ -69,6 +69,8 @@ import Units
       seenWithin: .zero, wavePercent: 1, canary: 1)
     full.deduplication = Deduplication(conflict: .keep, keyPointer: "/", window: .zero)
     full.approval = Approval(by: .admin, notSelf: true, expiresAfter: .zero)
+    full.approval?.approvers = ["a"]
+    full.approval?.notEditor = true
     full.placement = Placement(required: "r", preferred: "p")
     full.masking = MaskingPolicy(defaults: false, rules: ["r"])
     full.notify = NotifyPolicy(

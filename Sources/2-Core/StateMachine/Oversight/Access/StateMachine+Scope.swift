@@ -258,7 +258,8 @@ extension StateMachine {
     case .recordSync:
       let name = try read(RecordSyncRequest.self).team
       var item = Item(kind: .team, name: name, target: AccessTarget(team: name))
-      if access.rights(of: command.principal).has(.syncer, over: item.target) {
+      let grants = access.rights(of: command.principal).grants
+      if grants.contains(where: { $0.owner == TeamName.owner(ofFilesOf: name) }) {
         item.role = .syncer
       } else if !access.members(of: name, as: .syncer).isEmpty {
         item.role = .admin
