@@ -28,6 +28,10 @@ public final class ClientConnection {
   public private(set) var state: State = .idle
   /// Called on the loop after `state` changed.
   public var onEvent: ((Event) -> Void)?
+  /// Whether each new connection carries only probes until `trust` is called.
+  public var needsTrust = false
+  public var isTrusted: Bool { !needsTrust || state == .ready && trustedAttempt == attempt }
+  private var (probedAttempt, trustedAttempt) = (0, 0)
 
   /// The connection for new calls, set as soon as its socket is open.
   private var transport: ClientTransport?
@@ -352,6 +356,9 @@ public final class ClientConnection {
     calls.contains { $0.connection === transport && (!$0.isUnary || $0.receivedPrefixBytes > 0) }
   }
 
+  /// Opens the connection that carried the latest probe to all calls, unless it has been replaced.
+  public func trust() { trustedAttempt = probedAttempt }
+
   // MARK: Calls
 
   /// Starts a call with one request and at most one response. `completion` is called exactly once,
@@ -361,13 +368,16 @@ public final class ClientConnection {
   /// `waitForReady` it waits until its deadline at most; otherwise it ends with UNAVAILABLE at the
   /// first failure to connect.
   /// - Parameter deadline: the server receives the time that is left; `.distantFuture` for none.
+  /// - Parameter isProbe: whether to send the call without the token, and even before `trust`.
   @discardableResult
   public func unary(
     _ path: String, _ request: Bytes, metadata: Metadata = Metadata(),
-    deadline: Monotonic = .distantFuture, waitForReady: Bool = false,
+    deadline: Monotonic = .distantFuture, waitForReady: Bool = false, isProbe: Bool = false,
     completion: @escaping (Reply) -> Void
   ) -> ClientCall {
     let stream = make(path, metadata, deadline, waitForReady, .unary(completion))
+    stream.isProbe = isProbe
+    if isProbe { stream.headers = Metadata(stream.headers).removing(["authorization"]).block }
     stream.enqueue(request, .plain)
     stream.isFinishing = true
     start(stream)
@@ -457,6 +467,10 @@ public final class ClientConnection {
 
   private func open(_ stream: ClientStream) {
     guard let transport else { return fail(stream, unavailable) }
+    guard isTrusted || stream.isProbe else {
+      return fail(stream, Status(.unavailable, "\(address) has not proved its cluster's ID"))
+    }
+    if stream.isProbe { probedAttempt = attempt }
     var headers = stream.headers
     if stream.deadline != .distantFuture {
       headers.add("grpc-timeout", GRPCTimeout.text(stream.deadline - turn.now), isVolatile: true)

@@ -13,7 +13,8 @@ final class ClientStream: CallStream {
   /// Nil after the call has ended. Until then the call keeps its connection alive.
   private(set) var client: ClientConnection?
   private var kind: Kind
-  let headers: HeaderBlock
+  var headers: HeaderBlock
+  var isProbe = false
   let waitsForReady: Bool
   /// Index in the client's list of open calls.
   var callIndex = -1

@@ -32,7 +32,7 @@ public final class CarillonClient: Sendable {
     logger = options.logger
     base = try await Client.connect(
       to: addresses, options: resolved, on: MultiThreadedEventLoopGroup.singleton.next())
-    base.followMembers()
+    base.followMembers { [logger] in logger.warning("\($0)") }
   }
 
   /// Ends all calls and subscriptions. A client also closes its connections when it is deallocated.

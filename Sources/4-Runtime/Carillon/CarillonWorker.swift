@@ -1,5 +1,6 @@
 import Client
 import GRPC
+import Logging
 import Messages
 import NIOCore
 import NIOPosix
@@ -99,7 +100,7 @@ public struct CarillonWorker: Sendable {
       let channel = ClusterChannel(
         turn: Turn(eventLoop: eventLoop), addresses: addresses, options: resolved,
         seed: .random(in: 0 ... .max))
-      channel.followMembers()
+      channel.followMembers(onWarning: { [options] in options.logger.warning("\($0)") })
       worker.value = InProcessLoop(
         hello, handlers: bodies, channel: channel, logger: options.logger)
       worker.value?.start {

@@ -34,10 +34,9 @@ struct AddressBook {
   private(set) var cluster = ""
   /// Whether `cluster` comes from an earlier process, and no given address has confirmed it.
   private var isRemembered = false
-  /// The remembered addresses that no running node has named since.
-  private var unconfirmed: Set<Address> = []
   private var configurationIndex: UInt64 = 0
-
+  var onWarning: ((String) -> Void)?
+  private var lastWarnings: [Int: String] = [:]
   private let mayLearn: (Address) -> Bool
 
   init(given: [Address], mayLearn: @escaping (Address) -> Bool = { _ in true }) {
@@ -68,10 +67,9 @@ struct AddressBook {
   /// Adds an address that a node has named. Returns its index, or nil if the address is ignored.
   @discardableResult
   mutating func add(_ address: Address) -> Int? {
-    unconfirmed.remove(address)
     let known = addresses.firstIndex(of: address)
     if let known, states[known] != .vacant { return known }
-    guard mayLearn(address) else { return nil }
+    guard !cluster.isEmpty, mayLearn(address) else { return nil }
     // For a remote client, such an address would lead to the client's own host.
     guard !address.isLocal || addresses[..<given].contains(where: \.isLocal) else { return nil }
     if let index = known ?? states.firstIndex(of: .vacant) {
@@ -87,25 +85,37 @@ struct AddressBook {
   mutating func remember(_ members: KnownMembers) {
     (cluster, isRemembered) = (members.cluster, true)
     for address in members.addresses { add(address) }
-    unconfirmed = Set(learned)
+  }
+
+  /// Records the cluster ID that a node has named. Returns whether that is the client's cluster.
+  mutating func identify(_ id: String, at index: Int) -> Bool {
+    if id != cluster {
+      // The given addresses decide which cluster is meant. But if both clusters have been seen running,
+      // an address was reassigned. The client then keeps its members, even through an outage.
+      let others = states.indices.filter { $0 != index }.map { states[$0] }
+      let isReassigned = states[index] == .foreign || others.contains(where: \.isMember)
+      let isStarting = isRemembered && states[index] == .unchecked
+      let decides = index < given && (cluster.isEmpty || isStarting || !isReassigned)
+      // A recovery keeps the second half of the ID, and raises the number in its first characters.
+      let continues = id.dropFirst(13) == cluster.dropFirst(13) && id.prefix(5) > cluster.prefix(5)
+      guard decides || continues && id.count == 26 && !others.contains(.healthy) else {
+        warn(index, "is ignored, because it belongs to cluster \(id) instead of \(cluster)")
+        states[index] = .foreign
+        return false
+      }
+      if !cluster.isEmpty { warn(index, "now leads to cluster \(id), which replaces \(cluster)") }
+      removeLearned(except: [addresses[index]])
+      (cluster, configurationIndex) = (id, 0)
+    }
+    if index < given { isRemembered = false }
+    if states[index] == .foreign { states[index] = .down }
+    lastWarnings[index] = nil
+    return true
   }
 
   /// Records a node's response to `GetEndpoints`.
   mutating func record(_ response: Endpoints, from index: Int) {
-    if response.cluster != cluster {
-      // The given addresses decide which cluster is meant. But if both clusters have been seen running,
-      // an address was reassigned. The client then keeps its members, even through an outage.
-      let isReassigned =
-        states[index] == .foreign || states.indices.contains { $0 != index && states[$0].isMember }
-      let isStarting = isRemembered && states[index] == .unchecked
-      guard cluster.isEmpty || index < given && (isStarting || !isReassigned) else {
-        states[index] = .foreign
-        return
-      }
-      if !cluster.isEmpty { removeLearned(except: []) }
-      (cluster, configurationIndex) = (response.cluster, 0)
-    }
-    if index < given { isRemembered = false }
+    guard identify(response.cluster, at: index) else { return }
     states[index] = response.healthy ? .healthy : .unhealthy
     guard response.configurationIndex >= configurationIndex else { return }
     let members = response.addresses.prefix(AddressBook.maxLearned).compactMap { Address($0) }
@@ -117,17 +127,25 @@ struct AddressBook {
     for address in members { add(address) }
   }
 
-  /// Records that `GetEndpoints` has failed.
-  mutating func record(_ code: Status.Code, from index: Int) {
+  /// Records that `GetEndpoints` has failed, or with `isProof` the request for the cluster's ID.
+  mutating func record(_ code: Status.Code, from index: Int, isProof: Bool = false) {
+    if isProof, code == .unimplemented || code == .unauthenticated {
+      warn(index, "is ignored, because it cannot prove that it belongs to cluster \(cluster)")
+    }
     let state: State =
       switch code {
-      // Nodes before release 0.5.0 cannot identify their cluster, so another node has to vouch for them.
-      case .unimplemented: unconfirmed.contains(addresses[index]) ? .down : .healthy
+      // Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
+      case .unimplemented where index < given: .healthy
       case .deadlineExceeded: .silent
       case .unauthenticated where states[index].isMember: .refusing
       default: .down
       }
     if states[index] != .foreign { states[index] = state }
+  }
+
+  private mutating func warn(_ index: Int, _ predicate: String) {
+    let text = "the address \(addresses[index]) \(predicate.prefix(200))"
+    if lastWarnings.updateValue(text, forKey: index) != text { onWarning?(text) }
   }
 
   private mutating func removeLearned(except members: [Address]) {

@@ -1,4 +1,5 @@
 public import GRPC
+internal import Messages
 public import NIOCore
 public import Units
 
@@ -90,9 +91,24 @@ public struct Client: Sendable {
   }
 
   /// See `ClusterChannel.followMembers`. Call this before the first call.
-  public func followMembers() {
+  public func followMembers(onWarning: @escaping @Sendable (String) -> Void) {
     let channel = channel
-    eventLoop.execute { channel.value.followMembers() }
+    eventLoop.execute { channel.value.followMembers(onWarning: onWarning) }
+  }
+
+  /// Treats the client's only address as a learned one: calls fail unless their connection has proved
+  /// the ID `cluster`. Returns false if the node has named no cluster.
+  public func require(cluster: String, within timeout: TimeSpan) async -> Bool {
+    await withCheckedContinuation { [channel] continuation in
+      eventLoop.execute {
+        let connection = channel.value.connection(0)
+        connection.needsTrust = true
+        connection.identify(within: timeout) { response in
+          if response?.cluster == cluster { connection.trust() }
+          continuation.resume(returning: response != nil)
+        }
+      }
+    }
   }
 
   /// The address that calls go to first.

@@ -1,11 +1,12 @@
 public import GRPC
+internal import Messages
 internal import NIOCore
 public import Units
 
 /// Makes calls to a cluster, with one connection to each node that is opened on first use. A call
 /// goes to the node that last responded successfully, follows the leader that the trailers name,
-/// and is retried on other nodes according to `CallRetryPolicy`. Create and use a channel on one
-/// event loop.
+/// and is retried on other nodes according to `CallRetryPolicy`. A connection to a learned address
+/// must first prove the cluster's ID. Create and use a channel on one event loop.
 public final class ClusterChannel {
   public let turn: Turn
   public let options: ClientOptions
@@ -16,6 +17,7 @@ public final class ClusterChannel {
   private var connections: [ClientConnection?]
   /// Nil unless the channel follows the members.
   private var watch: MemberWatch?
+  private var nextProofTime = Monotonic.zero
   private var generator: SeededGenerator
   private(set) var isClosed = false
   var slowMethods = SlowMethods()
@@ -43,10 +45,13 @@ public final class ClusterChannel {
   /// from unhealthy nodes. Call this before the first call, and call `stopFollowingMembers` or `close`
   /// before releasing the channel.
   ///
+  /// - Parameter onWarning: receives the reason why an address is ignored or the cluster has changed.
   /// - Parameter onMembers: called after each change, and every few seconds while a node responds.
   public func followMembers(
-    remembered: KnownMembers? = nil, onMembers: ((KnownMembers) -> Void)? = nil
+    remembered: KnownMembers? = nil, onWarning: ((String) -> Void)? = nil,
+    onMembers: ((KnownMembers) -> Void)? = nil
   ) {
+    book.onWarning = onWarning
     if let remembered { book.remember(remembered) }
     watch = MemberWatch(self, onMembers: onMembers)
     watch?.startDueChecks()
@@ -65,8 +70,12 @@ public final class ClusterChannel {
       ? min(options.maxBackoff, ClusterChannel.maxBackoff) : ClusterChannel.maxLearntBackoff
     let made = ClientConnection(turn: turn, address: addresses[index], options: options)
     connections[index] = made
+    made.needsTrust = index >= book.given
     if isClosed { made.close() } else { made.connect() }
-    if let watch { made.onEvent = { [weak watch] in watch?.handle($0, at: index) } }
+    made.onEvent = { [weak self] in
+      self?.watch?.handle($0, at: index)
+      self?.updatePreferred()
+    }
     return made
   }
 
@@ -85,17 +94,34 @@ public final class ClusterChannel {
     for connection in closing { connection.close() }
   }
 
-  /// Sends calls to `address` first. An address that the user did not specify is added unless the
-  /// limit is reached, and is only preferred once it is connected. Behind a port forward, the
-  /// cluster's own addresses may be unreachable while the user's address works.
+  /// Sends calls to `address` first. An address that the user did not specify is only preferred once
+  /// it has proved the cluster's ID. Behind a port forward, the cluster's own addresses may be
+  /// unreachable, or lead to another cluster.
   public func prefer(_ address: Address) {
-    guard addresses[preferred] != address, let index = book.add(address) else { return }
-    if isUsable(index) { preferred = index } else { _ = connection(index) }
+    guard addresses[preferred] != address else { return }
+    if let index = book.add(address), isUsable(index) {
+      preferred = index
+      return
+    }
+    guard watch == nil, turn.now >= nextProofTime else { return }
+    nextProofTime = turn.now + .seconds(5)
+    // No call waits for the proof. Only release 0.5.0 sends a tag here, and if it needs the token,
+    // it would audit the proof as a failed authentication.
+    let current = preferred
+    connection(current).identify(within: .seconds(4), isProbe: false) { [weak self] own in
+      guard let self, let own, own.tag.isEmpty || options.token == nil,
+        book.cluster.isEmpty ? book.identify(own.cluster, at: current) : true,
+        let index = book.add(address)
+      else { return }
+      connection(index).identify(within: .seconds(4)) { [weak self] in
+        if $0?.cluster == self?.book.cluster { self?.connections[index]?.trust() }
+      }
+    }
   }
 
   func isUsable(_ index: Int) -> Bool {
-    followsMembers
-      ? book.isUsable(index) : index < book.given || connections[index]?.state == .ready
+    (index < book.given || connections[index]?.isTrusted == true)
+      && (!followsMembers || book.isUsable(index))
   }
 
   /// Moves on if the preferred address is no longer usable.

@@ -12,6 +12,7 @@ final class MemberWatch {
     var tag = ""
     var nextTime = Monotonic.zero
     var isOnUsedConnection = false
+    var isProof = false
   }
 
   /// How long a node may take to respond. It responds from memory, however slow its disk is.
@@ -61,7 +62,6 @@ final class MemberWatch {
     forget(index)
     checks[index] = Check(nextTime: channel.turn.now + ClusterChannel.maxBackoff)
     channel.book.record(.unavailable, from: index)
-    channel.updatePreferred()
   }
 
   /// Checks an address again, on a new connection, which a load balancer may send to another node.
@@ -82,13 +82,16 @@ final class MemberWatch {
 
   private func start(_ index: Int) {
     lastNumber += 1
-    let (number, tag, began) = (lastNumber, checks[index]?.tag ?? "", channel.turn.now)
-    let connection = channel.connection(index)
+    let (number, connection, began) = (lastNumber, channel.connection(index), channel.turn.now)
+    let isProof = !connection.isTrusted
+    let tag = isProof ? "" : checks[index]?.tag ?? ""
     // The long backoff of learned addresses must not delay a client that has no other node.
     if !channel.book.states.contains(.healthy) { connection.connect() }
     let call = connection.unary(
       Methods.ClusterService.getEndpoints.path, GetEndpointsRequest(knownTag: tag).encoded(),
-      deadline: began + MemberWatch.timeout + (tag.isEmpty ? .zero : MemberWatch.wait)
+      metadata: isProof ? connection.onlyID : Metadata(),
+      deadline: began + MemberWatch.timeout + (tag.isEmpty ? .zero : MemberWatch.wait),
+      isProbe: isProof
     ) { [weak self] reply in
       guard let self, checks[index]?.number == number else { return }
       // Deferred, because the result may close the connection that is delivering it.
@@ -97,25 +100,32 @@ final class MemberWatch {
       }
     }
     checks[index] = Check(
-      call: call, number: number, nextTime: .distantFuture, isOnUsedConnection: !tag.isEmpty)
+      call: call, number: number, nextTime: .distantFuture, isOnUsedConnection: !tag.isEmpty,
+      isProof: isProof)
   }
 
   private func ended(_ reply: Reply, _ index: Int, _ tag: String, _ began: Monotonic) {
-    let code = reply.status.code
+    let (code, isProof) = (reply.status.code, checks[index]?.isProof == true)
     // The connection may be stuck or busy with a download while the node is healthy.
     if code == .deadlineExceeded, checks[index]?.isOnUsedConnection == true {
       return recheck(index)
     }
-    if code == .ok, let response = try? Endpoints(decoding: reply.message) {
+    let response = code == .ok ? try? Endpoints(decoding: reply.message) : nil
+    if isProof, let response {
+      let isOwn = channel.book.identify(response.cluster, at: index)
+      if isOwn { channel.connection(index).trust() }
+      checks[index] = Check(nextTime: isOwn ? .zero : began + .seconds(5))
+    } else if let response {
       channel.book.record(response, from: index)
       // A node with too many waiting calls responds at once.
       checks[index] = Check(
         tag: response.tag, nextTime: response.tag == tag ? began + .seconds(5) : .zero)
     } else {
-      channel.book.record(code, from: index)
+      channel.book.record(code, from: index, isProof: isProof)
       let isLasting = code == .unimplemented || code == .unauthenticated
-      checks[index] = Check(
-        nextTime: channel.turn.now + (isLasting ? MemberWatch.wait : .milliseconds(250)))
+      // Release 0.5.0 audits each proof as a failed authentication. Its upgrade ends the connection.
+      let pause = isProof && code == .unauthenticated ? .minutes(10) : MemberWatch.wait
+      checks[index] = Check(nextTime: channel.turn.now + (isLasting ? pause : .milliseconds(250)))
       if code == .deadlineExceeded { channel.connection(index).renew() }
     }
     channel.updatePreferred()
@@ -129,5 +139,17 @@ final class MemberWatch {
     guard code == .ok, ticker != nil else { return }
     onMembers?(KnownMembers(cluster: channel.book.cluster, addresses: channel.book.learned))
     startDueChecks()
+  }
+}
+
+extension ClientConnection {
+  /// Makes `GetEndpoints` return only the cluster's ID, which requires no credentials.
+  fileprivate var onlyID: Metadata { ["carillon-identify": "1"] }
+
+  func identify(within wait: TimeSpan, isProbe: Bool = true, then: @escaping (Endpoints?) -> Void) {
+    let path = Methods.ClusterService.getEndpoints.path
+    unary(path, [], metadata: onlyID, deadline: turn.now + wait, isProbe: isProbe) {
+      then($0.status.isOK ? try? Endpoints(decoding: $0.message) : nil)
+    }
   }
 }

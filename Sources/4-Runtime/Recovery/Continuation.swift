@@ -40,9 +40,11 @@ public struct Continuation: Hashable, Sendable {
   ///   - term: The highest term in the recovered data.
   ///   - highestNode: The highest node number that was ever assigned to a member.
   ///   - wanted: An index that the operator chose. If nil, the index is derived from `clock`.
+  ///   - old: The cluster that clients may leave for the new one. Nil for a restore, whose result may
+  ///     be a copy that runs beside the original.
   init(
     after last: LogPosition, term: Term, highestNode: NodeID, clock: Instant,
-    wanted: LogIndex?
+    wanted: LogIndex?, succeeding old: ClusterID? = nil
   ) throws(RecoveryFailure) {
     let index = wanted ?? Continuation.index(at: clock)
     guard index > last.index else {
@@ -72,7 +74,9 @@ public struct Continuation: Hashable, Sendable {
           "correct the system clock, or choose a lower index with --index; nothing was changed")
     }
     var generator = SystemRandomNumberGenerator()
-    cluster = ClusterID(high: generator.next(), low: generator.next())
+    // Clients recognize a successor by its ID: the top 24 bits count up, and the low half stays.
+    let high = old.map { ($0.high >> 40 + 1) << 40 | generator.next() >> 24 } ?? generator.next()
+    cluster = ClusterID(high: high, low: old?.low ?? generator.next())
     incarnation = Incarnation(generator.next() | 1)
     node = NodeID(highestNode.rawValue + 1)
     self.index = index

@@ -308,7 +308,7 @@ public struct QuorumRecovery: Sendable {
       after: last, term: report.term,
       highestNode: StoredState.highestNode(
         stoppedNode.records, stoppedNode.configuration.members, report.node),
-      clock: clock, wanted: index)
+      clock: clock, wanted: index, succeeding: report.cluster)
     let staged = try onDisk { () throws(StorageError) in try stoppedNode.directory.stage() }
     do throws(RecoveryFailure) {
       try stoppedNode.fill(

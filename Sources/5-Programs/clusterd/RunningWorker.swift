@@ -64,7 +64,7 @@ final class RunningWorker: Sendable {
         if savesMembers {
           channel.followMembers(savingIn: options.directory, logger: logger)
         } else {
-          channel.followMembers()
+          channel.followMembers(onWarning: { logger.warning("\($0)") })
         }
         return NIOLoopBound(worker, eventLoop: loop)
       }.get()

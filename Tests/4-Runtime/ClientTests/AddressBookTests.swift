@@ -105,13 +105,9 @@ import Testing
     #expect(usable == ["given"] && learned == ["x"])
   }
 
-  @Test mutating func olderNodeIsUsedOnceARunningNodeNamesIt() {
-    restart()
-    book.record(.unimplemented, from: 1)
-    #expect(usable == ["given"])
-    respond(0)
-    book.record(.unimplemented, from: 1)
-    #expect(usable == ["given", "a"])
+  @Test mutating func nothingIsLearnedFromAClusterWithoutAnID() {
+    book.record(.unimplemented, from: 0)
+    #expect(book.add(Address(host: "leader", port: 1)) == nil && usable == ["given"])
   }
 
   @Test mutating func onlyAKnownMemberGetsToRejectTheCredentials() {

@@ -1,4 +1,5 @@
 import GRPC
+import Messages
 import NIOCore
 import NIOPosix
 import TestKit
@@ -7,66 +8,73 @@ import Units
 
 @testable import Client
 
-/// The nodes of a cluster advertise addresses that this client cannot reach, for example because it
-/// connects through a port forward.
+/// A node names a leader whose address may lead anywhere, for example behind a port forward.
 @Suite struct AdvertisedTests {
-  final class ServerAndChannel {
-    var server: Server?
-    var channel: ClusterChannel?
-  }
-
-  @Test func followsOnlyReachableLeaders() async throws {
+  /// Starts two servers, of which the first belongs to the cluster "own" and names the second as its
+  /// leader. `contacted` gets a 1 for each request for the second one's ID, or a 2 if it has a token.
+  private func withChannel(
+    leaderCluster: String?, _ body: (NIOLoopBound<HedgeTests.Nodes>) async throws -> Void
+  ) async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
-    let box = try await loop.submit { NIOLoopBound(ServerAndChannel(), eventLoop: loop) }.get()
-    func listen(leader: String) async throws -> Address {
-      try await loop.flatSubmit {
-        var router = Router()
-        router.unary("/t.T/Do") { _, call in
-          var trailers = Metadata()
-          trailers.add("carillon-leader", leader)
-          call.respond([1], trailers: trailers)
+    let box = try await loop.submit { NIOLoopBound(HedgeTests.Nodes(), eventLoop: loop) }.get()
+    try await HedgeTests.listen(2, box) { index, nodes in
+      var router = Router()
+      router.unary("/t.T/Do") { _, call in
+        call.respond([UInt8(index)], trailers: ["carillon-leader": "\(nodes.addresses[1])"])
+      }
+      router.unary(Methods.ClusterService.getEndpoints.path) { _, call in
+        if index == 1 { nodes.contacted.append(call.metadata["authorization"] == nil ? 1 : 2) }
+        guard let cluster = index == 0 ? "own" : leaderCluster else {
+          return call.fail(Status(.unimplemented, "unknown method"))
         }
-        let server = Server(turn: Turn(eventLoop: loop), router: router, options: ServerOptions())
-        box.value.server = server
-        return server.listen(Address(host: "127.0.0.1", port: 0))
-      }.get()
+        call.respond(Endpoints(cluster: cluster).encoded())
+      }
+      return router
     }
-    // Nothing listens on port 1.
-    let given = try await listen(leader: "127.0.0.1:1")
     try await loop.submit {
+      var options = ClientOptions()
+      var generator = SeededGenerator(seed: 1)
+      options.token = AccessToken(using: &generator)
       box.value.channel = ClusterChannel(
-        turn: Turn(eventLoop: loop), addresses: [given], options: ClientOptions(), seed: 1)
+        turn: Turn(eventLoop: loop), addresses: [box.value.addresses[0]], options: options, seed: 1)
     }.get()
-    func call() async throws -> [UInt8] {
-      try await loop.flatSubmit { () -> EventLoopFuture<[UInt8]> in
-        let promise = loop.makePromise(of: [UInt8].self)
-        var options = CallOptions()
-        options.retry.attempts = 1
-        box.value.channel?.unary("/t.T/Do", [], options) { result in
-          promise.completeWith(result.map(\.message).mapError { $0 as any Error })
-        }
-        return promise.futureResult
-      }.get()
-    }
-    for _ in 0..<10 {
-      #expect(try await call() == [1])
-      #expect(try await loop.submit { box.value.channel?.preferred }.get() == 0)
-    }
-    let first = try await loop.submit { NIOLoopBound(box.value.server, eventLoop: loop) }.get()
-    let other = try await listen(leader: "127.0.0.1:1")
-    try await loop.submit { box.value.channel?.prefer(other) }.get()
-    try await eventually("the reachable leader is preferred") {
-      try await loop.submit {
-        box.value.channel?.prefer(other)
-        return box.value.channel.map { $0.addresses[$0.preferred] == other } ?? false
-      }.get()
-    }
-    try await loop.flatSubmit {
-      box.value.channel?.close()
-      return EventLoopFuture.andAllComplete(
-        [first.value, box.value.server].compactMap { $0?.close() }, on: loop)
-    }.get()
+    try await body(box)
+    #expect(try await loop.submit { Set(box.value.contacted) }.get() == [1])
+    try await HedgeTests.close(box)
     try await group.shutdownGracefully()
+  }
+
+  /// Calls the leader's connection directly, as a call does that has chosen it earlier.
+  private func callLeader(_ box: NIOLoopBound<HedgeTests.Nodes>) async throws -> Status.Code {
+    try await box.eventLoop.flatSubmit {
+      let promise = box.eventLoop.makePromise(of: Status.Code.self)
+      box.value.channel?.connection(1).unary("/t.T/Do", []) { promise.succeed($0.status.code) }
+      return promise.futureResult
+    }.get()
+  }
+
+  @Test(arguments: ["other", "", nil])
+  func leaderWithoutTheClustersIDGetsNoCall(_ cluster: String?) async throws {
+    try await withChannel(leaderCluster: cluster) { box in
+      try await eventually("the leader is asked for its ID") {
+        #expect(try await HedgeTests.call(box, hedge: nil) == [0])
+        return try await box.eventLoop.submit { !box.value.contacted.isEmpty }.get()
+      }
+      for _ in 0..<10 { #expect(try await HedgeTests.call(box, hedge: nil) == [0]) }
+      #expect(try await callLeader(box) == .unavailable)
+    }
+  }
+
+  @Test func proofHoldsOnlyForItsConnection() async throws {
+    try await withChannel(leaderCluster: "own") { box in
+      try await eventually("the leader is preferred") {
+        try await HedgeTests.call(box, hedge: nil) == [1]
+      }
+      #expect(try await callLeader(box) == .ok)
+      try await box.eventLoop.submit { box.value.channel?.connection(1).renew() }.get()
+      #expect(try await callLeader(box) == .unavailable)
+      #expect(try await HedgeTests.call(box, hedge: nil) == [0])
+    }
   }
 }

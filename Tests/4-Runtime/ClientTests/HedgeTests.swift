@@ -127,7 +127,7 @@ import Units
   }
 
   /// A hedged read. All calls share a channel.
-  private static func call(_ box: NIOLoopBound<Nodes>, hedge: TimeSpan? = .milliseconds(20))
+  static func call(_ box: NIOLoopBound<Nodes>, hedge: TimeSpan? = .milliseconds(20))
     async throws -> [UInt8]
   {
     let loop = box.eventLoop

@@ -49,6 +49,9 @@ import Units
       let outcome = try QuorumRecovery(directory: host.path("n3"), note: "fire").run(
         confirmed: "\(cluster)", at: .now)
       #expect(Directory.names(host.path("n3")).contains("origin"))
+      // Clients recognize the successor by its ID.
+      let (before, after) = ("\(cluster)", "\(outcome.continuation.cluster)")
+      #expect(after.suffix(13) == before.suffix(13) && after.prefix(5) > before.prefix(5))
 
       // The node starts without an option to found or join, since the recovery left it a
       // configuration.

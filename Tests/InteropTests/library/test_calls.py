@@ -20,7 +20,9 @@ class Keys(unittest.TestCase):
     def lifetimes(self, errors, default=None, **options):
         """Returns the lifetime that each request asks for, if its predecessors fail with `errors`."""
         client = carillon.Client("127.0.0.1:1", idempotency_ttl=default)
-        client._nodes = mock.Mock(metadata=tuple, addresses=[], leader_check_time=0)
+        client._nodes = mock.Mock(
+            metadata=tuple, addresses=["a:1"], preferred="a:1", leader_check_time=0
+        )
         steps = _operations.enqueue(client, "job", **options)
         sent = [next(steps)]
         with mock.patch.object(_calls, "error_of_call", lambda call: call.error):

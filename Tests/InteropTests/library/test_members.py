@@ -28,7 +28,7 @@ thread.join()
 
 class Rules(unittest.TestCase):
     def setUp(self):
-        self.members = Members(["given:1"])
+        self.members = Members(["given:1"], warn=lambda _: None)
         self.answer("given:1")
 
     def answer(self, node, addresses=("a:1", "b:1"), cluster="own", index=5, healthy=True):

@@ -151,14 +151,14 @@ test("only a confirmed KeepAlive extends a lease, and its cancellations apply", 
 
 test("a learned address is used only if it is a healthy member to which the token may go", () => {
   const answer = { cluster: "own", configurationIndex: 1, healthy: true, addresses: ["a:1", "b:1", "127.0.0.1:2"] };
-  const members = new Members(["given:1"], false);
+  const members = new Members(["given:1"], false, () => {});
   members.answered("given:1", answer);
   assert.deepEqual([[...members.states.keys()], members.usable()], [["given:1", "a:1", "b:1"], ["given:1"]]);
   members.answered("a:1", { ...answer, cluster: "other" });
   members.answered("b:1", answer);
   members.answered("given:1", { ...answer, healthy: false, addresses: [] });
   assert.deepEqual([members.preferred, members.shouldLeave("given:1")], ["b:1", true]);
-  const local = new Members(["127.0.0.1:1"], true);
+  const local = new Members(["127.0.0.1:1"], true, () => {});
   local.answered("127.0.0.1:1", answer);
   assert.deepEqual([...local.states.keys()], ["127.0.0.1:1", "127.0.0.1:2"]);
 });

@@ -13,7 +13,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, Union
 
 import grpc
 
-from ._errors import error_of_call, trailers
+from . import api
+from ._errors import Error, Unavailable, error_of_call, trailers
+from ._members import IDENTIFY
 from ._method import Method, Request, Response
 from ._nodes import Credentials, Nodes
 from ._values import Seconds, to_seconds
@@ -80,6 +82,16 @@ def _positive(timeout: Seconds, name: str) -> float:
     return seconds
 
 
+def trusted_channel(nodes: Nodes, address: str, timeout: float = FIRST_PATIENCE) -> Steps[Any]:
+    """Returns a channel for calls. Raises `Unavailable` unless a learned address proves its cluster."""
+    channel = nodes.channel(address)
+    if address not in nodes.addresses and not nodes.is_proved(channel):
+        stub: Any = channel.unary_unary(api.ClusterService.GetEndpoints.path)
+        call = yield Send(stub, b"", timeout, IDENTIFY, True)
+        nodes.check_proof(address, channel, call)
+    return channel
+
+
 def retried(
     nodes: Nodes,
     method: Method[Request, Response],
@@ -109,24 +121,34 @@ def retried(
     while True:
         address = nodes.preferred
         now = time.monotonic()
-        call = yield Send(
-            nodes.stub(address, method.path),
-            body,
-            min(patience, start + timeout - now),
-            keys + headers + nodes.metadata(),
-            now >= nodes.leader_check_time,
-        )
-        if not isinstance(call, bytes) and call.code() == grpc.StatusCode.OK:
-            nodes.members.follow(trailers(call).get("carillon-leader", ""))
-            nodes.leader_check_time = now + _LEADER_INTERVAL
-            call = call.result()
-        if isinstance(call, bytes):
-            response = method.response.FromString(call)
-            if method.has_warnings:
-                for warning in getattr(response, "warnings", ()):
-                    nodes.warn(warning)
-            return response
-        error = error_of_call(call)
+        try:
+            if address in nodes.addresses:
+                channel = nodes.channel(address)
+            else:
+                limit = min(patience, start + timeout - now)
+                channel = yield from trusted_channel(nodes, address, limit)
+                now = time.monotonic()
+        except Unavailable as unproved:
+            error: Error = unproved
+        else:
+            call = yield Send(
+                nodes.stub(channel, method.path),
+                body,
+                min(patience, start + timeout - now),
+                keys + headers + nodes.metadata(),
+                now >= nodes.leader_check_time,
+            )
+            if not isinstance(call, bytes) and call.code() == grpc.StatusCode.OK:
+                nodes.members.follow(trailers(call).get("carillon-leader", ""))
+                nodes.leader_check_time = now + _LEADER_INTERVAL
+                call = call.result()
+            if isinstance(call, bytes):
+                response = method.response.FromString(call)
+                if method.has_warnings:
+                    for warning in getattr(response, "warnings", ()):
+                        nodes.warn(warning)
+                return response
+            error = error_of_call(call)
         if error.is_outage:
             nodes.avoid(address, error)
             if on_outage:

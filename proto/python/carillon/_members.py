@@ -5,6 +5,7 @@ from __future__ import annotations
 import ipaddress
 import re
 import threading
+from collections.abc import Callable
 from typing import Literal
 
 from grpc import StatusCode
@@ -12,14 +13,19 @@ from grpc import StatusCode
 from . import api
 
 MAX_LEARNED = 64
+#: The metadata with which `GetEndpoints` returns only the cluster's ID, and needs no credentials.
+IDENTIFY = (("carillon-identify", "1"),)
+#: The errors that a repeated `GetEndpoints` would return too.
+LASTING = (StatusCode.UNIMPLEMENTED, StatusCode.UNAUTHENTICATED)
 #: "refusing" is a member that no longer accepts our credentials, and "foreign" a node of another cluster.
 State = Literal["unchecked", "healthy", "unhealthy", "refusing", "down", "silent", "foreign"]
 _OF_MEMBERS = ("healthy", "unhealthy", "refusing")
 
 
 class Members:
-    def __init__(self, given: list[str]) -> None:
-        self._given = given
+    def __init__(self, given: list[str], warn: Callable[[str], None]) -> None:
+        self._given, self._warn = given, warn
+        self._last_warnings: dict[str, str] = {}
         self.preferred = given[0]
         #: Replaced whenever its keys change, so that it can be read without the lock.
         self.states: dict[str, State] = dict.fromkeys(given, "unchecked")
@@ -27,6 +33,9 @@ class Members:
         self.is_local_only = False
         self._cluster, self._index = "", 0
         self._lock = threading.RLock()
+
+    def is_learned(self, address: str) -> bool:
+        return address not in self._given
 
     def usable(self) -> list[str]:
         """A learned address must first prove that it is reachable and belongs to this cluster."""
@@ -58,17 +67,36 @@ class Members:
                 position = usable.index(address) + 1 if address in usable else 0
                 self.preferred = usable[position % len(usable)]
 
-    def answered(self, address: str, response: api.Endpoints) -> None:
+    def identify(self, address: str, cluster: str) -> bool:
+        """Records the cluster ID that a node has named. Returns whether that is the client's cluster."""
         with self._lock:
-            if response.cluster != self._cluster:
+            if address not in self.states:
+                return False
+            if cluster != self._cluster:
                 # The given addresses decide which cluster is meant. But if both clusters have been seen
                 # running, an address was reassigned. The client then keeps its members, even in an outage.
-                others = (state for one, state in self.states.items() if one != address)
-                has_members = self._cluster and any(state in _OF_MEMBERS for state in others)
-                if address not in self._given or has_members or self.states[address] == "foreign":
-                    return self._set(address, "foreign")
-                self._cluster, self._index = response.cluster, 0
-                self._keep([])
+                old, others = self._cluster, [s for one, s in self.states.items() if one != address]
+                has_members = any(state in _OF_MEMBERS for state in others)
+                is_reassigned = has_members or self.states[address] == "foreign"
+                decides = address in self._given and not (old and is_reassigned)
+                if not decides and ("healthy" in others or not _continues(cluster, old)):
+                    why = f"it belongs to cluster {cluster} instead of {old}"
+                    self._report(address, f"is ignored, because {why}")
+                    self._set(address, "foreign")
+                    return False
+                if old:
+                    self._report(address, f"now leads to cluster {cluster}, which replaces {old}")
+                self._cluster, self._index = cluster, 0
+                self._keep([address])
+            self._last_warnings.pop(address, None)
+            state = self.states[address]
+            self._set(address, "down" if state == "foreign" else state)
+            return True
+
+    def answered(self, address: str, response: api.Endpoints) -> None:
+        with self._lock:
+            if not self.identify(address, response.cluster):
+                return
             if response.configuration_index >= self._index:
                 named = [one for one in response.addresses[:MAX_LEARNED] if self._admits(one)]
                 if response.healthy:
@@ -77,11 +105,15 @@ class Members:
                 self._keep(named if response.healthy else [*self.states, *named])
             self._set(address, "healthy" if response.healthy else "unhealthy")
 
-    def failed(self, address: str, code: StatusCode) -> None:
+    def failed(self, address: str, code: StatusCode, is_proof: bool = False) -> None:
         with self._lock:
+            if is_proof and code in LASTING:
+                why = f"it cannot prove that it belongs to cluster {self._cluster}"
+                self._report(address, f"is ignored, because {why}")
             if self.states.get(address) == "foreign":
                 return
-            if code == StatusCode.UNIMPLEMENTED:  # The node is older than release 0.5.0.
+            # Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
+            if code == StatusCode.UNIMPLEMENTED and address in self._given:
                 self._set(address, "healthy")
             elif code == StatusCode.UNAUTHENTICATED and self.states.get(address) in _OF_MEMBERS:
                 self._set(address, "refusing")
@@ -94,9 +126,15 @@ class Members:
             self.states = dict.fromkeys(self.states, "unchecked")
             self._set(self.preferred, "unchecked")
 
+    def _report(self, address: str, predicate: str) -> None:
+        last = {one: text for one, text in self._last_warnings.items() if one in self.states}
+        self._last_warnings = {**last, address: predicate}
+        if last.get(address) != predicate:
+            self._warn(f"the address {address} {predicate[:200]}")
+
     def _admits(self, address: str) -> bool:
         # For a remote client, a local address would lead to the client's own host.
-        if _is_local(address) and not any(map(_is_local, self._given)):
+        if not self._cluster or (_is_local(address) and not any(map(_is_local, self._given))):
             return False
         return is_address(address) and (is_loopback(address) or not self.is_local_only)
 
@@ -112,6 +150,11 @@ class Members:
                 self.preferred = address
         if self.preferred not in self.usable():
             self.avoid(self.preferred)
+
+
+def _continues(new: str, old: str) -> bool:
+    """A recovery keeps the second half of the ID, and raises the number in its first characters."""
+    return len(new) == 26 and new[13:] == old[13:] and new[:5] > old[:5]
 
 
 def is_address(text: str) -> bool:

@@ -7,15 +7,18 @@ import os
 import re
 import threading
 import time
+import weakref
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypedDict
 
 import grpc
+from google.protobuf.message import DecodeError
 
-from ._errors import Error
+from . import api
+from ._errors import Error, Unavailable
 from ._members import Members, is_address, is_loopback
-from ._watch import Watch
+from ._watch import Watch, is_connected
 
 if TYPE_CHECKING:
     Stub = grpc.UnaryUnaryMultiCallable[bytes, bytes]
@@ -43,7 +46,7 @@ class Nodes:
         for name in given.keys() - Credentials.__annotations__.keys():
             raise TypeError(f"unexpected keyword argument {name!r}")
         self.addresses = _addresses(endpoints or os.environ.get("CARILLON_ENDPOINTS", ""))
-        self.members = Members(self.addresses)
+        self.members = Members(self.addresses, logger.warning)
         #: From this monotonic time on, the next response is checked for a new leader.
         self.leader_check_time = 0.0
         self._watch: Watch | None = None
@@ -71,6 +74,7 @@ class Nodes:
             )
         self.members.is_local_only = bool(self._token or self._token_file) and not self._tls
         self._channels: dict[str, grpc.Channel] = {}
+        self._proved: weakref.WeakSet[grpc.Channel] = weakref.WeakSet()
         self._stubs: dict[str, tuple[grpc.Channel, Stub]] = {}
         self._lock = threading.RLock()  # A signal handler may close the client.
         self.users: set[Any] = set()
@@ -101,11 +105,15 @@ class Nodes:
         return (("authorization", f"Bearer {self._token}"),) if self._token else ()
 
     def channel(self, address: str) -> grpc.Channel:
+        """For a learned address, the channel may carry calls only if it `is_proved`."""
         with self._lock:
             if self._is_closed and not self.users:
                 raise ValueError("the client is closed")
             if self._watch is None or self._watch.is_inherited:
                 self._watch = Watch(self)
+            if self._proved and (old := self._channels.get(address)) in self._proved:
+                if not is_connected(old):
+                    del self._channels[address]
             if address not in self._channels:
                 known = self.members.states
                 self._channels = {key: one for key, one in self._channels.items() if key in known}
@@ -113,10 +121,27 @@ class Nodes:
                 self._stubs.clear()
             return self._channels[address]
 
-    def stub(self, address: str, path: str) -> Stub:
+    def is_proved(self, channel: grpc.Channel) -> bool:
+        return channel in self._proved
+
+    def check_proof(self, address: str, channel: grpc.Channel, call: Any) -> None:
+        """Opens a channel to all calls if `call` has returned this cluster's ID, and raises otherwise."""
+        if call.code() != grpc.StatusCode.OK:
+            self.members.failed(address, call.code(), is_proof=True)
+        else:
+            try:
+                cluster = api.Endpoints.FromString(call.result()).cluster
+            except DecodeError:
+                cluster = ""
+            if self.members.identify(address, cluster) and is_connected(channel):
+                return self._proved.add(channel)
+        message = f"{address} has not proved its cluster's ID"
+        raise Unavailable(grpc.StatusCode.UNAVAILABLE, message)
+
+    def stub(self, channel: grpc.Channel, path: str) -> Stub:
         """Returns the callable for a unary method, which is reused while its channel stays the same."""
         with self._lock:
-            channel, known = self.channel(address), self._stubs.get(path)
+            known = self._stubs.get(path)
             if known is None or known[0] is not channel:
                 known = self._stubs[path] = channel, channel.unary_unary(path)
             return known[1]

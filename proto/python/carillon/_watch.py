@@ -17,14 +17,15 @@ from typing import Any, Protocol
 import grpc
 
 from . import api
-from ._members import Members
+from ._members import IDENTIFY, LASTING, Members
 
 #: Seconds in which a node must respond. It responds from memory, however slow its disk is.
 _TIMEOUT = 2
 #: Seconds for which a node waits for a change before it responds.
 _WAIT = 10
 _MIN_PAUSE, _MAX_PAUSE = 0.25, 30
-_LASTING = (grpc.StatusCode.UNIMPLEMENTED, grpc.StatusCode.UNAUTHENTICATED)
+#: Seconds between refused proofs, which release 0.5.0 audits as failed authentications.
+_REFUSAL_BACKOFF = 600
 _watches: set[Watch] = set()
 #: Held while a watch works, during a fork, and from the exit on. All watches share the lock, so that it
 #: also holds back a watch that has only just been created.
@@ -41,11 +42,26 @@ class Connector(Protocol):
     def metadata(self) -> tuple[tuple[str, str], ...]: ...
 
 
+def is_connected(channel: Any) -> bool:
+    """Whether a call would use the channel's current connection, instead of opening a new one.
+
+    grpcio reconnects only for a call, so a channel that passes this check before each call keeps the
+    connection of its proof. The public API reports the state only later, and from another thread.
+    """
+    try:
+        state = channel._channel.check_connectivity_state(False)
+    except (AttributeError, ValueError):
+        return False
+    return bool(state == grpc.ChannelConnectivity.READY.value[0])
+
+
 @dataclass
 class _Check:
     channel: grpc.Channel | None = None
     call: Any = None
     tag: str = ""
+    #: Whether the address is a learned one whose connection has yet to prove the cluster's ID.
+    needs_proof: bool = False
     start_time: float = 0
     #: Seconds from `start_time` to the next call. `backoff` only applies while some node is healthy.
     pause: float = 0
@@ -133,13 +149,19 @@ class Watch:
         nodes = self._nodes()
         if nodes is None:
             return
-        check.channel, check.start_time = check.channel or nodes.connect(address), time.monotonic()
+        is_learned = self._members.is_learned(address)
+        if is_learned and not is_connected(check.channel):
+            check.close()
+        if not check.channel:
+            check.channel, check.needs_proof = nodes.connect(address), is_learned
+        check.start_time = time.monotonic()
+        metadata = IDENTIFY if check.needs_proof else nodes.metadata()
         stub: Any = check.channel.unary_unary(
             api.ClusterService.GetEndpoints.path, response_deserializer=api.Endpoints.FromString
         )
         request = api.GetEndpointsRequest(known_tag=check.tag).SerializeToString()
         try:
-            check.call = stub.future(request, _TIMEOUT + _WAIT * bool(check.tag), nodes.metadata())
+            check.call = stub.future(request, _TIMEOUT + _WAIT * bool(check.tag), metadata)
         except RuntimeError:  # grpcio could not start its thread.
             check.channel, check.pause = None, _WAIT
             return
@@ -149,6 +171,11 @@ class Watch:
         code, call, check.call = check.call.code(), check.call, None
         if code == grpc.StatusCode.OK:
             response = call.result()
+            if check.needs_proof:
+                is_own = self._members.identify(address, response.cluster)
+                check.needs_proof = not (is_own and is_connected(check.channel))
+                check.pause, check.backoff = _WAIT / 2 if check.needs_proof else 0, 0
+                return
             self._members.answered(address, response)
             # A node with too many waiting calls responds at once.
             check.pause = _WAIT / 2 if response.tag == check.tag else 0
@@ -156,9 +183,11 @@ class Watch:
             return
         # If a waiting call times out, only its connection may be broken. The next call decides.
         if code != grpc.StatusCode.DEADLINE_EXCEEDED or not check.tag:
-            self._members.failed(address, code)
+            self._members.failed(address, code, check.needs_proof)
         check.backoff = min(max(_MIN_PAUSE, check.backoff * 2), _MAX_PAUSE)
-        check.pause = _WAIT if code in _LASTING else min(check.backoff, 1)
+        check.pause = _WAIT if code in LASTING else min(check.backoff, 1)
+        if check.needs_proof and code == grpc.StatusCode.UNAUTHENTICATED:
+            check.backoff = _REFUSAL_BACKOFF
         check.close()
 
 

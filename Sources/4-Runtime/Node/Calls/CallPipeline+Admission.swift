@@ -64,6 +64,7 @@ extension CallPipeline {
     case Methods.ClusterService.getStatus, Methods.ClusterService.listMembers,
       Methods.MaintenanceService.diagnose:
       return node.appliedPosition.index > .zero && !call.requester.isForwarded
+    case Methods.ClusterService.getEndpoints: return call.call.metadata[Trailers.identify] == nil
     default: return call.method.kind == .read || call.method.kind == .local
     }
   }
@@ -85,6 +86,7 @@ extension CallPipeline {
   /// The leader is admitted in the same way when it checks the members.
   private func needsNoCredentials(_ call: ServerCall, _ method: ServedMethod) -> Bool {
     switch method.definition {
+    case Methods.ClusterService.getEndpoints: call.metadata[Trailers.identify] != nil
     case Methods.ModuleService.callHook: call.metadata[HookSignature.metadataKey] != nil
     case Methods.AccessService.getSignInOptions, Methods.AccessService.exchangeToken: true
     case Methods.ClusterService.getStatus, Methods.MaintenanceService.diagnose:

@@ -13,6 +13,8 @@ enum Trailers {
   /// The request ID, sent while tracing is on or the log level is debug. Forwarded calls carry it
   /// too.
   static let traceID = "carillon-trace-id"
+  /// On `GetEndpoints`: asks only for the cluster's ID, which requires no credentials.
+  static let identify = "carillon-identify"
   static let traceparent = "traceparent"
   /// On calls between nodes: the ID of the node that forwarded the call.
   static let forwarded = "carillon-forwarded"

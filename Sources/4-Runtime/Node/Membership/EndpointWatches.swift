@@ -117,6 +117,14 @@ extension Node {
   /// Registers `ClusterService.GetEndpoints`.
   public func serveEndpoints(into router: inout Router) {
     let watches = EndpointWatches(self)
-    serve(into: &router, Methods.ClusterService.getEndpoints, .read) { watches.receive($0) }
+    // A caller without credentials must get nothing but the ID, so it never reaches `receive`.
+    let identify = { [unowned self] (call: NodeCall) -> Bool in
+      guard call.call.metadata[Trailers.identify] != nil else { return false }
+      let response = Endpoints(cluster: cluster.description).encoded()
+      hasJoined ? call.respond(response, at: .zero) : call.fail(withoutEffect: .notJoined)
+      return true
+    }
+    let method = Methods.ClusterService.getEndpoints
+    pipeline.serve(method, .read, into: &router, answersLocally: identify, watches.receive)
   }
 }

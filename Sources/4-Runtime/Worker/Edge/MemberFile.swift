@@ -60,7 +60,8 @@ extension ClusterChannel {
     // The file has its own thread, so that a slow sync delays no attempt.
     let queue = DispatchQueue(label: "carillon-members")
     let state = Mutex<(pending: KnownMembers?, hasFailed: Bool)>((nil, false))
-    followMembers(remembered: remembered) { members in
+    let warn = { (text: String) in logger.warning("\(text)") }
+    followMembers(remembered: remembered, onWarning: warn) { members in
       let isQueued = state.withLock { exchange(&$0.pending, with: members) != nil }
       if isQueued { return }
       queue.async {

@@ -30,11 +30,11 @@ struct DoctorCommand: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let roster = try await Roster(cluster)
-    let chosen = try roster.chosen(node)
+    let (chosen, id) = (try roster.chosen(node), roster.status.cluster)
     var report = DoctorReport()
     let direct = await concurrently(chosen) { member -> Result<[DiagnoseResponse], Problem>? in
       guard let address = member.address else { return nil }
-      return await DoctorCommand.diagnose("", at: address, cluster)
+      return await DoctorCommand.diagnose("", at: address, of: id, cluster)
     }
     var relays: [Address] = []
     for (member, result) in zip(chosen, direct) {
@@ -47,7 +47,7 @@ struct DoctorCommand: ClusterCommand {
     let relay = relays.first ?? roster.members.compactMap(\.address).first
     let relayed = await concurrently(hidden) { member -> Result<[DiagnoseResponse], Problem>? in
       guard let relay else { return nil }
-      return await DoctorCommand.diagnose(member.name, at: relay, cluster)
+      return await DoctorCommand.diagnose(member.name, at: relay, of: id, cluster)
     }
     for (member, result) in zip(hidden, relayed) {
       if case .failure(let problem)? = result, problem.status == .notPermitted { throw problem }
@@ -80,9 +80,9 @@ struct DoctorCommand: ClusterCommand {
   }
 
   private static func diagnose(
-    _ node: String, at address: Address, _ cluster: Cluster
+    _ node: String, at address: Address, of id: String, _ cluster: Cluster
   ) async -> Result<[DiagnoseResponse], Problem> {
-    await cluster.only(at: address, within: cluster.timeout) { client, options in
+    await cluster.only(at: address, of: id, within: cluster.timeout) { client, options in
       var findings: [DiagnoseResponse] = []
       let request = DiagnoseRequest(node: node).encoded()
       for try await message in client.stream(

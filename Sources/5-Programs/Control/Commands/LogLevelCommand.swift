@@ -39,7 +39,8 @@ struct LogLevelCommand: ClusterCommand {
   }
 
   func run(on cluster: Cluster) async throws {
-    let members = try await Roster(cluster).chosen(node)
+    let roster = try await Roster(cluster)
+    let (members, id) = (try roster.chosen(node), roster.status.cluster)
     let request = SetLogLevelRequest(
       level: level.lowercased(), label: part ?? "", expiresAfter: DurationText.parse(span)
     ).encoded()
@@ -47,8 +48,8 @@ struct LogLevelCommand: ClusterCommand {
       guard let address = member.address else {
         return Problem(member.failure, status: .unavailable)
       }
-      let result = await cluster.only(at: address, within: cluster.timeout) { client, options in
-        try await client.unary(Methods.MaintenanceService.setLogLevel.path, request, options)
+      let result = await cluster.only(at: address, of: id, within: cluster.timeout) {
+        try await $0.unary(Methods.MaintenanceService.setLogLevel.path, request, $1)
       }
       if case .failure(let problem) = result { return problem } else { return nil }
     }

@@ -30,7 +30,7 @@ struct Roster {
   /// Queries all endpoints concurrently, and then the members that were not among them. Throws if
   /// no node responds.
   init(_ cluster: Cluster) async throws {
-    var answers = await Roster.ask(cluster.context.addresses, cluster)
+    var answers = await Roster.ask(cluster.context.addresses, of: "", cluster)
     // The first endpoint that belongs to a cluster determines which cluster is meant.
     let all = answers.compactMap(\.status)
     let meant = (all.first { !$0.members.isEmpty } ?? all.first)?.cluster
@@ -44,7 +44,8 @@ struct Roster {
     }
     let listed = status.members.filter { $0.role != .announced }.sorted { $0.name < $1.name }
     let further = listed.filter { address(of: $0.name) == nil }.compactMap { Address($0.address) }
-    answers += await Roster.ask(further.filter { !cluster.context.addresses.contains($0) }, cluster)
+    let learned = further.filter { !cluster.context.addresses.contains($0) }
+    answers += await Roster.ask(learned, of: status.cluster, cluster)
     members = listed.map { member in
       var failure = "a different node responds at \(member.address)"
       if case .failure(let problem)? = answers.first(where: {
@@ -77,9 +78,9 @@ struct Roster {
     return [member]
   }
 
-  private static func ask(_ addresses: [Address], _ cluster: Cluster) async -> [Answer] {
-    await concurrently(addresses) { address in
-      let result = await cluster.only(at: address, within: cluster.limit ?? .seconds(3)) {
+  private static func ask(_ nodes: [Address], of id: String, _ cluster: Cluster) async -> [Answer] {
+    await concurrently(nodes) { address in
+      let result = await cluster.only(at: address, of: id, within: cluster.limit ?? .seconds(3)) {
         client, options in
         let request = GetStatusRequest(local: true).encoded()
         let answer = try await client.unary(Methods.ClusterService.getStatus.path, request, options)
@@ -116,9 +117,9 @@ func concurrently<Item: Sendable, Value: Sendable>(
 
 extension Cluster {
   /// Runs `body` with a client that is pinned to one node, and with call options for idempotent
-  /// calls.
+  /// calls. An address that the user did not specify must first prove the cluster ID `id`.
   func only<Value>(
-    at address: Address, within timeout: TimeSpan,
+    at address: Address, of id: String, within timeout: TimeSpan,
     _ body: (Client, CallOptions) async throws -> Value
   ) async -> Result<Value, Problem> {
     var call = CallOptions()
@@ -135,6 +136,9 @@ extension Cluster {
       let made = try await Client.connect(
         to: [address], options: options, on: Cluster.eventLoops.any())
       client = made
+      if !context.addresses.contains(address), await !made.require(cluster: id, within: timeout) {
+        call.timeout = .milliseconds(1)  // The call only reports why, and must not wait again.
+      }
       result = .success(try await body(made, call))
     } catch let error as CallError {
       var problem = Problem(error, Context(addresses: [address], origin: context.origin))

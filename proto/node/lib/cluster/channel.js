@@ -14,6 +14,8 @@ class Channel {
   /** The function that ends each open call. @type {Set<(error: CarillonError) => void>} */
   #calls = new Set();
   #isRetired = false;
+  /** Whether the node has proved the cluster's ID on this connection. */
+  isProved = false;
   #socket;
   #session;
 
@@ -39,8 +41,12 @@ class Channel {
     this.#session.on("goaway", () => this.retire()).on("close", () => this.close());
   }
 
+  get isOpen() {
+    return !this.#isRetired && !this.#session.closed && !this.#session.destroyed;
+  }
+
   get hasCapacity() {
-    return !this.#isRetired && !this.#session.closed && !this.#session.destroyed && this.#calls.size < MAX_CALLS;
+    return this.isOpen && this.#calls.size < MAX_CALLS;
   }
 
   /** Takes no more calls, and closes once the open ones have ended. */

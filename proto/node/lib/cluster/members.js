@@ -3,6 +3,15 @@
 const { isAddress, isLocal, isLoopback } = require("./addresses");
 
 const MAX_LEARNED = 64;
+/** The errors that a repeated `GetEndpoints` would return too. */
+const LASTING = ["UNIMPLEMENTED", "UNAUTHENTICATED"];
+
+/**
+ * A recovery keeps the second half of the ID, and raises the number in its first characters.
+ * @param {string} id
+ * @param {string} old
+ */
+const continues = (id, old) => id.length === 26 && id.slice(13) === old.slice(13) && id.slice(0, 5) > old.slice(0, 5);
 
 /**
  * "refusing" is a member that no longer accepts our credentials, and "foreign" a node of another cluster.
@@ -15,9 +24,16 @@ class Members {
   states = new Map();
   #cluster = "";
   #index = 0;
+  /** @type {Map<string, string>} */
+  #lastWarnings = new Map();
 
-  /** @param {string[]} given @param {boolean} isLocalOnly Whether a token would travel without TLS. */
-  constructor(given, isLocalOnly) {
+  /**
+   * @param {string[]} given
+   * @param {boolean} isLocalOnly Whether a token would travel without TLS.
+   * @param {(text: string) => void} warn
+   */
+  constructor(given, isLocalOnly, warn) {
+    this.warn = warn;
     this.given = given;
     this.isLocalOnly = isLocalOnly;
     this.preferred = given[0];
@@ -54,18 +70,37 @@ class Members {
     if (this.preferred === address) this.preferred = usable[(usable.indexOf(address) + 1) % usable.length];
   }
 
-  /** @param {string} address @param {api.Endpoints} response */
-  answered(address, { cluster, configurationIndex, addresses, healthy }) {
-    if (cluster !== this.#cluster) {
+  /**
+   * Records the cluster ID that a node has named. Returns whether that is the client's cluster.
+   * @param {string} address
+   * @param {string} cluster
+   */
+  identify(address, cluster) {
+    const [old, state] = [this.#cluster, this.states.get(address)];
+    if (!state) return false;
+    if (cluster !== old) {
       // The given addresses decide which cluster is meant. But if both clusters have been seen running,
       // an address was reassigned, and the client keeps its members.
-      const hasMembers = this.#cluster && this.#members().some((one) => one !== address);
-      if (hasMembers || !this.given.includes(address) || this.states.get(address) === "foreign") {
-        return this.#set(address, "foreign");
+      const isOther = (/** @type {string} */ one) => one !== address;
+      const isReassigned = state === "foreign" || this.#members().some(isOther);
+      const decides = this.given.includes(address) && !(old && isReassigned);
+      if (!decides && (this.#having("healthy").some(isOther) || !continues(cluster, old))) {
+        this.#report(address, `is ignored, because it belongs to cluster ${cluster} instead of ${old}`);
+        this.#set(address, "foreign");
+        return false;
       }
+      if (old) this.#report(address, `now leads to cluster ${cluster}, which replaces ${old}`);
       [this.#cluster, this.#index] = [cluster, 0];
-      this.#keep([]);
+      this.#keep([address]);
     }
+    this.#lastWarnings.delete(address);
+    this.#set(address, state === "foreign" ? "down" : state);
+    return true;
+  }
+
+  /** @param {string} address @param {api.Endpoints} response */
+  answered(address, { cluster, configurationIndex, addresses, healthy }) {
+    if (!this.identify(address, cluster)) return;
     if (configurationIndex >= this.#index) {
       const named = addresses.filter((one) => this.#admits(one));
       if (healthy) this.#index = configurationIndex;
@@ -76,11 +111,23 @@ class Members {
   }
 
   /** @param {string} address @param {string} code */
-  failed(address, code) {
+  failed(address, code, isProof = false) {
+    if (isProof && LASTING.includes(code)) {
+      this.#report(address, `is ignored, because it cannot prove that it belongs to cluster ${this.#cluster}`);
+    }
     if (this.states.get(address) === "foreign") return;
-    if (code === "UNIMPLEMENTED") this.#set(address, "healthy"); // The node is older than release 0.5.0.
+    // Nodes before release 0.5.0 cannot identify their cluster, so only the user can vouch for them.
+    if (code === "UNIMPLEMENTED" && this.given.includes(address)) this.#set(address, "healthy");
     else if (code === "UNAUTHENTICATED" && this.#members().includes(address)) this.#set(address, "refusing");
     else this.#set(address, code === "DEADLINE_EXCEEDED" ? "silent" : "down");
+  }
+
+  /** @param {string} address @param {string} predicate */
+  #report(address, predicate) {
+    for (const one of this.#lastWarnings.keys()) if (!this.states.has(one)) this.#lastWarnings.delete(one);
+    if (this.#lastWarnings.get(address) === predicate) return;
+    this.#lastWarnings.set(address, predicate);
+    this.warn(`the address ${address} ${predicate.slice(0, 200)}`);
   }
 
   /** @param {State[]} wanted */
@@ -94,7 +141,7 @@ class Members {
 
   /** @param {string} address */
   #admits(address) {
-    if (isLocal(address) && !this.given.some(isLocal)) return false;
+    if (!this.#cluster || (isLocal(address) && !this.given.some(isLocal))) return false;
     return isAddress(address) && (isLoopback(address) || !this.isLocalOnly);
   }
 
@@ -113,4 +160,4 @@ class Members {
   }
 }
 
-module.exports = { Members };
+module.exports = { LASTING, Members };

@@ -5,16 +5,20 @@ const { CarillonError } = require("../errors");
 const { decode } = require("../protobuf/decode");
 const { encode } = require("../protobuf/encode");
 const { warner } = require("../text");
-const { milliseconds, sleep } = require("../time");
+const { milliseconds, now, sleep } = require("../time");
 const { isLoopback, parseEndpoints } = require("./addresses");
 const { Channel } = require("./channel");
 const { readCredentials } = require("./credentials");
-const { Members } = require("./members");
+const { LASTING, Members } = require("./members");
 
 /** A node responds to `GetEndpoints` from memory within this time, however slow its disk is. */
 const CHECK_SECONDS = 2;
 /** A node waits for this long for a change of the members before it responds. */
 const WATCH_SECONDS = 10;
+/** The time between refused proofs, which release 0.5.0 audits as failed authentications. */
+const REFUSAL_SECONDS = 600;
+
+/** @typedef {{ seconds: number, metadata?: object, signal?: AbortSignal, isBackground?: boolean }} TryOptions */
 
 /** The connections to a cluster. A call waits at each node, so that even an idle client knows the members. */
 class Nodes {
@@ -31,22 +35,21 @@ class Nodes {
     if (this.#credentials.hasPlainToken && !addresses.every(isLoopback)) {
       throw new TypeError("sending a token to a remote node requires TLS: pass the CA certificate as 'authority'");
     }
-    this.members = new Members(addresses, this.#credentials.hasPlainToken);
     this.warn = warner(onWarning);
+    this.members = new Members(addresses, this.#credentials.hasPlainToken, this.warn);
   }
 
   /**
-   * Starts a call at one node.
+   * Starts a call at one node. Throws if the address is a learned one that does not prove its cluster.
    * @param {string} address
    * @param {string} method
    * @param {(message: Buffer) => void} receive
    */
-  open(address, method, receive, metadata = {}) {
-    if (this.#isClosed) throw new Error("the client is closed");
-    for (const one of this.members.states.keys()) if (!this.#watched.has(one)) void this.#watch(one);
-    const token = this.#credentials.token();
-    const headers = token ? { ...metadata, authorization: `Bearer ${token}` } : metadata;
-    return this.#channel(address).open(methods[method].path, headers, receive);
+  async open(address, method, receive) {
+    const channel = this.#channel(address);
+    const { error } = this.#needsProof(channel) ? await this.#prove(channel, { seconds: CHECK_SECONDS }) : {};
+    if (error) throw error;
+    return channel.open(methods[method].path, this.#authorized(), receive);
   }
 
   /**
@@ -54,14 +57,58 @@ class Nodes {
    * @param {string} address
    * @param {string} method
    * @param {Uint8Array} request
-   * @param {{ seconds: number, metadata?: object, signal?: AbortSignal, isBackground?: boolean }} options
+   * @param {TryOptions} options
+   * @returns {Promise<{ error?: CarillonError, response: Buffer, leader: string, proofCode?: string }>}
    */
-  async send(address, method, request, { seconds, metadata, signal, isBackground }) {
+  async send(address, method, request, options) {
+    options.signal?.throwIfAborted();
+    const channel = this.#channel(address);
+    let { seconds } = options;
+    if (this.#needsProof(channel)) {
+      const deadline = now() + seconds;
+      const failure = await this.#prove(channel, options);
+      if (failure.error) return { ...failure, response: Buffer.alloc(0), leader: "" };
+      seconds = Math.max(deadline - now(), 0.001);
+    }
+    return this.#unary(channel, method, request, { ...options, seconds, metadata: this.#authorized(options.metadata) });
+  }
+
+  #authorized(metadata = {}) {
+    const token = this.#credentials.token();
+    return token ? { ...metadata, authorization: `Bearer ${token}` } : metadata;
+  }
+
+  /** @param {Channel} channel */
+  #needsProof(channel) {
+    return !channel.isProved && !this.members.given.includes(channel.address);
+  }
+
+  /**
+   * Asks for the cluster's ID without the token. A stranger's error is reported as an outage.
+   * @param {Channel} channel
+   * @param {TryOptions} options
+   * @returns {Promise<{ error?: CarillonError, proofCode?: string }>}
+   */
+  async #prove(channel, options) {
+    const { address } = channel;
+    const probe = { ...options, metadata: { "carillon-identify": "1" } };
+    const { error, response } = await this.#unary(channel, "GetEndpoints", Buffer.alloc(0), probe);
+    if (error && options.signal?.aborted) return { error };
+    if (error) this.members.failed(address, error.code, true);
+    else channel.isProved = this.members.identify(address, clusterOf(response));
+    if (!error && channel.isProved && channel.isOpen) return {};
+    const unproved = new CarillonError("UNAVAILABLE", `${address} has not proved its cluster's ID`);
+    return { error: error?.isOutage ? error : unproved, proofCode: error?.code ?? "OK" };
+  }
+
+  /** @param {Channel} channel @param {string} method @param {Uint8Array} request @param {TryOptions} options */
+  async #unary(channel, method, request, { seconds, metadata, signal, isBackground }) {
     signal?.throwIfAborted();
+    const { address } = channel;
     /** @type {Buffer} */
     let response = Buffer.alloc(0);
     const headers = { ...metadata, "grpc-timeout": `${Math.min(milliseconds(seconds), 99_999_999)}m` };
-    const call = this.open(address, method, (message) => (response = message), headers);
+    const call = channel.open(methods[method].path, headers, (message) => (response = message));
     const abort = () => call.cancel(new CarillonError("CANCELLED", "the call was aborted"));
     const expire = () => call.cancel(new CarillonError("DEADLINE_EXCEEDED", `no response from ${address}`));
     // If the event loop was blocked, the response may be waiting to be read.
@@ -88,6 +135,8 @@ class Nodes {
 
   /** @param {string} address */
   #channel(address) {
+    if (this.#isClosed) throw new Error("the client is closed");
+    for (const one of this.members.states.keys()) if (!this.#watched.has(one)) void this.#watch(one);
     for (const one of this.#channels) if (one.address === address && one.hasCapacity) return one;
     /** @type {Channel} */
     const channel = new Channel(address, this.#credentials.secureContext(), () => this.#channels.delete(channel));
@@ -103,7 +152,12 @@ class Nodes {
         const request = encode("GetEndpointsRequest", { knownTag });
         const options = { seconds: CHECK_SECONDS + (knownTag ? WATCH_SECONDS : 0), isBackground: true };
         const pause = sleep(WATCH_SECONDS / 2, { ref: false });
-        const { error, response } = await this.send(address, "GetEndpoints", request, options);
+        const { error, response, proofCode } = await this.send(address, "GetEndpoints", request, options);
+        if (proofCode === "OK" || proofCode === "UNAUTHENTICATED" || proofCode === "UNIMPLEMENTED") {
+          knownTag = "";
+          await this.#pauseAfterProof(proofCode);
+          continue;
+        }
         if (error) throw error;
         const endpoints = decode("Endpoints", response);
         this.members.answered(address, endpoints);
@@ -115,12 +169,28 @@ class Nodes {
         // If a waiting call times out, only its connection may be broken. The next call decides.
         if (code !== "DEADLINE_EXCEEDED" || !knownTag) this.members.failed(address, code);
         knownTag = "";
-        const isLasting = code === "UNIMPLEMENTED" || code === "UNAUTHENTICATED";
+        const isLasting = LASTING.includes(code);
         await sleep(isLasting ? WATCH_SECONDS : Math.min(0.25 * ++failures, CHECK_SECONDS), { ref: false });
       }
     }
     this.#watched.delete(address);
     this.retire(address);
+  }
+
+  /** Waits before the next proof, and for longer after a refusal while another node is healthy. @param {string} code */
+  async #pauseAfterProof(code) {
+    const end = now() + (code === "UNAUTHENTICATED" ? REFUSAL_SECONDS : 0);
+    do await sleep(code === "OK" ? WATCH_SECONDS / 2 : WATCH_SECONDS, { ref: false });
+    while (now() < end && !this.#isClosed && [...this.members.states.values()].includes("healthy"));
+  }
+}
+
+/** Returns the cluster ID in a response, which may come from any server. @param {Buffer} response */
+function clusterOf(response) {
+  try {
+    return decode("Endpoints", response).cluster;
+  } catch {
+    return "";
   }
 }
 

@@ -22,7 +22,7 @@ const attempts = new Attempts((message) => port.postMessage(message), caller.war
 const handlers = workerData.names.map((/** @type {string} */ name) => ({ name, module: workerData.module }));
 const session = new Session({ ...workerData.hello, capacity: workerData.concurrency, handlers }, attempts);
 
-/** @type {ReturnType<typeof caller.open> | undefined} */
+/** @type {Awaited<ReturnType<typeof caller.open>> | undefined} */
 let call;
 let address = "";
 let isLeaving = false;
@@ -51,6 +51,20 @@ async function keepAlive() {
   if (!error && call === stream) session.keptAlive(decode("KeepAliveResponse", response, true), sent, now());
 }
 
+/** Opens a stream at `address`, and returns why it has ended. @param {(bytes: Buffer) => void} receive */
+async function work(receive) {
+  try {
+    call = await caller.open(address, "Work", receive);
+  } catch (error) {
+    if (error instanceof CarillonError) return error;
+    throw error;
+  }
+  isShared = true;
+  call.stream.on("drain", flush);
+  call.send(encode("WorkRequest", session.hello(now())));
+  return (await call.ended) ?? new CarillonError("UNAVAILABLE", `${address} ended the stream`);
+}
+
 /** Keeps a stream open. Throws if the cluster refuses a worker that has never been connected. */
 async function connect() {
   let [hasConnected, failures, outageTime] = [false, 0, Infinity];
@@ -65,11 +79,7 @@ async function connect() {
   };
   while (!isLeaving) {
     address = caller.members.preferred;
-    call = caller.open(address, "Work", receive);
-    isShared = true;
-    call.stream.on("drain", flush);
-    call.send(encode("WorkRequest", session.hello(now())));
-    const error = (await call.ended) ?? new CarillonError("UNAVAILABLE", `${address} ended the stream`);
+    const error = await work(receive);
     call = undefined;
     if (isLeaving) return;
     if (!hasConnected && REFUSALS.includes(error.code)) throw error;

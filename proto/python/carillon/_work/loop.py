@@ -17,8 +17,8 @@ from collections.abc import Callable
 import grpc
 
 from .. import api
-from .._calls import QUIET_OUTAGE
-from .._errors import Error
+from .._calls import QUIET_OUTAGE, run, trusted_channel
+from .._errors import Error, Unavailable
 from .._nodes import Nodes, logger
 from .attempt import Attempt
 from .keep_alive import KeepAlive
@@ -178,7 +178,11 @@ class Loop:
             if response.HasField("beat"):
                 self._say_contact(address)
 
-        channel, metadata = self._nodes.channel(address), self._nodes.metadata()
+        try:
+            channel = run(trusted_channel(self._nodes, address))
+        except Unavailable as unproved:
+            return unproved
+        metadata = self._nodes.metadata()
         with self._lock:
             hello = self._session.hello(_now()).SerializeToString()
             stream = self._stream = self._stream_type(

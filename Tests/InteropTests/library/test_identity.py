@@ -1,0 +1,205 @@
+"""Every client stays with its cluster, wherever the addresses that it learns may lead."""
+
+import contextlib
+import re
+import socket
+import sys
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+import grpc
+from nodes import HOST, LOCAL_CONFIG, ROOT, Cluster, eventually, free_port
+
+import carillon
+from carillon import api
+from carillon._members import IDENTIFY, Members
+from carillon._work.keep_alive import KeepAlive
+
+FLAGS = "--config", LOCAL_CONFIG, "--workers", 0
+PYTHON = "import carillon; w = carillon.Worker(); w.handler('python')(lambda c: 1); w.run()"
+NODE = f"new (require('{ROOT}/proto/node').Worker)({{ handlers: {{ node: () => 1 }} }}).run()"
+GET_ENDPOINTS = api.ClusterService.GetEndpoints
+
+
+class Rules(unittest.TestCase):
+    def test_the_cases_that_all_languages_share(self):
+        head, *cases = (Path(__file__).parent / "addresses.txt").read_text().split("\ncase ")
+        ids = dict(re.findall(r"(?m)^id (\S+) (\S+)$", head))
+        for name, *lines in (case.strip().splitlines() for case in cases):
+            with self.subTest(name):
+                self.run_case(lines, ids)
+
+    def run_case(self, lines, ids):
+        warnings = []
+        members = Members(["given:1"], warnings.append)
+        for line in lines:
+            verb, *words = line.split()
+            hosts = [f"{word}:1" for word in words]
+            if verb in ("healthy", "unhealthy"):
+                fields = {"cluster": ids[words[1]], "healthy": verb == "healthy"}
+                members.answered(hosts[0], api.Endpoints(addresses=hosts[2:], **fields))
+            elif verb in ("proves", "rejects"):
+                self.assertEqual(members.identify(hosts[0], ids[words[1]]), verb == "proves", line)
+            elif verb in ("fails", "refuses"):
+                members.failed(hosts[0], grpc.StatusCode[words[1]], verb == "refuses")
+            elif verb == "logs":
+                matches = [" ".join(words) in one for one in warnings]
+                self.assertEqual(matches, [True] if words else [], line)
+                warnings.clear()
+            else:
+                actual = {"usable": members.usable(), "learned": list(members.states)[1:]}
+                self.assertEqual(actual[verb], hosts, line)
+
+
+class Forward:
+    """A port that leads to another one, as through a tunnel or NAT."""
+
+    def __init__(self, target=0):
+        self.target, self._sockets = target, []
+        self._listener = socket.create_server((HOST, free_port()))
+        self.address = f"{HOST}:{self._listener.getsockname()[1]}"
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def _accept(self):
+        with contextlib.suppress(OSError):
+            while near := self._listener.accept()[0]:
+                far = socket.socket()
+                self._sockets += [near, far]
+                far.connect_ex((HOST, self.target))
+                for pair in (near, far), (far, near):
+                    threading.Thread(target=self._copy, args=pair, daemon=True).start()
+
+    def _copy(self, source, sink):
+        with contextlib.suppress(OSError), sink:
+            with contextlib.suppress(OSError):
+                while data := source.recv(65536):
+                    sink.sendall(data)
+            sink.shutdown(socket.SHUT_RDWR)
+
+    def lead_to(self, target):
+        """Ends the open connections, and sends the next ones to `target`."""
+        self.target, old, self._sockets = target, self._sockets, []
+        for one in old:
+            with contextlib.suppress(OSError):
+                one.shutdown(socket.SHUT_RDWR)
+
+    def close(self):
+        self._listener.shutdown(socket.SHUT_RDWR)
+        self._listener.close()
+        self.lead_to(0)
+
+
+class Stranger(grpc.GenericRpcHandler):
+    """A server that implements no method, and records each call's path and token."""
+
+    def __init__(self):
+        self.calls, self.port = [], free_port()
+        self.server = grpc.server(ThreadPoolExecutor(2), handlers=[self])
+        self.server.add_insecure_port(f"{HOST}:{self.port}")
+        self.server.start()
+
+    def service(self, call):
+        self.calls.append((call.method, dict(call.invocation_metadata).get("authorization")))
+
+
+class RealClusters(unittest.TestCase):
+    """The clients are configured with the address `given`, and learn the address `learned`."""
+
+    def setUp(self):
+        self.own = self.enterContext(Cluster(1, *FLAGS))
+        self.node = self.own.nodes["n1"]
+        self.given, self.learned = Forward(self.node.port), Forward(self.node.port)
+        self.addCleanup(self.given.close)
+        self.addCleanup(self.learned.close)
+        self.node.arguments += ["--advertise", self.learned.address]
+        self.own.start()
+        self.token = self.own.ctl("access", "grant", "boss", "admin", "-o", "name").strip()
+        self.client = self.enterContext(carillon.Client(self.node.address, token=self.token))
+        for job, fields in ("swift", {"command": "true"}), ("python", {}), ("node", {}):
+            self.client.ensure_job(job, **fields)
+
+    def start_workers(self):
+        """Returns once all workers have proved the learned address, and work through it."""
+        variables = {"CARILLON_ENDPOINTS": self.given.address, "CARILLON_TOKEN": self.token}
+        commands = {
+            "swift": (self.own.programs / "clusterd", "worker", "--name", "w", "--data", "w"),
+            "python": (sys.executable, "-c", PYTHON),
+            "node": ("node", "-e", NODE),
+        }
+        self.workers = [
+            self.own.spawn(name, *command, environment=variables)
+            for name, command in commands.items()
+        ]
+        self.all_work()
+        self.given.lead_to(0)
+        self.all_work()
+
+    def all_work(self):
+        for id in [self.client.enqueue(worker.name) for worker in self.workers]:
+            self.client.result(id, 60)
+
+    def all_log(self, text):
+        for worker in self.workers:
+            worker.wait_for(f"the address {self.learned.address} {text}", 60)
+
+    def ctl(self, *arguments, **options):
+        endpoint = "--endpoint", self.node.address
+        return self.own.ctl(*arguments, *endpoint, token=self.token, **options)
+
+    def test_no_call_reaches_another_cluster_and_a_recovered_one_is_followed(self):
+        other = self.enterContext(Cluster(1, *FLAGS)).start()
+        self.start_workers()
+        self.learned.lead_to(other.nodes["n1"].port)
+        self.all_log("is ignored, because it belongs to cluster")
+        (self.own.directory / "job.yaml").write_text("name: purge\ncommand: 'true'\n")
+        self.ctl("job", "apply", "-f", "job.yaml")
+        self.ctl("job", "get", "purge")
+        for kind in "job", "worker":
+            self.assertEqual(other.ctl(kind, "list", "-o", "name"), "")
+
+        self.node.kill()
+        self.own.ctl("recover", "--data", self.node.data, "--yes")
+        self.own.start()
+        self.learned.lead_to(self.node.port)
+        self.all_log("now leads to cluster")
+        self.all_work()
+
+    def test_the_proof_needs_no_token_and_a_stranger_gets_none(self):
+        self.ctl("access", "enable")
+        with grpc.insecure_channel(self.node.address) as channel:
+            call = channel.unary_unary(GET_ENDPOINTS.path, None, api.Endpoints.FromString)
+            cluster = self.client.call(GET_ENDPOINTS, GET_ENDPOINTS.request()).cluster
+            self.assertEqual(call(b"", 30, IDENTIFY), api.Endpoints(cluster=cluster))
+        stranger = Stranger()
+        self.addCleanup(stranger.server.stop, 0)
+        self.start_workers()
+        caller = self.enterContext(carillon.Client(self.given.address, token=self.token))
+        self.given.lead_to(self.node.port)
+        caller.enqueue("swift")
+        members = caller._nodes.members
+        eventually("the proof", lambda: members.states.get(self.learned.address) == "healthy")
+        self.given.lead_to(0)
+        caller.enqueue("swift")
+        keep_alive = KeepAlive(caller._nodes)
+        self.addCleanup(keep_alive.close)
+
+        def renew():
+            """Sends a renewal on a connection of its own, and returns the last call that it made."""
+            keep_alive.send(self.learned.address, api.KeepAliveRequest())
+            while call := keep_alive._call:
+                last = call.exception(30) or call
+                keep_alive.take_response()
+            return last
+
+        self.assertIn("session", renew().details())
+
+        self.learned.lead_to(stranger.port)
+        with self.assertLogs("carillon") as logs:
+            self.assertRaises(carillon.Unavailable, caller.enqueue, "swift", call_timeout=1)
+            eventually("the warning", lambda: "cannot prove" in str(logs.output))
+        self.all_log("is ignored, because it cannot prove")
+        for _ in range(2):
+            renew()
+        self.assertEqual(set(stranger.calls), {(GET_ENDPOINTS.path, None)})
