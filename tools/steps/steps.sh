@@ -203,10 +203,10 @@ describe python slow clients "a stock Python gRPC client through every node" "ev
 step_python() { python_tests grpc; }
 
 describe py-library slow clients "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
-  "a silent leader, and the oldest and the newest grpcio"
+  "a silent leader, slow links, and the oldest and the newest grpcio"
 step_py_library() {
   python_tests_in_turns 2 library
-  [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions
+  [ "$full" = no ] || python_tests library test_faults.Silence test_members.{BadNodes,SlowDisks} test_versions test_slow_link
 }
 
 describe node slow clients "the Node.js package: ESLint, tsc, and its archive on real nodes with Node.js 18" \
