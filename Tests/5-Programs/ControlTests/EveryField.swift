@@ -12,6 +12,7 @@ enum EveryField {
     "rate.permits": "one flag sets it with the period; see LimitFlagTests",
     "rate.period": "one flag sets it with the permits",
     "import_record": "only 'clusterctl import' writes it",
+    "manual": "every run sets it",
     "force": "an enqueue lacks it; see RequestFlagTests",
     "approval.by": "its flag also removes the whole rule",
     "deduplication.conflict": "its flag also removes the whole rule",

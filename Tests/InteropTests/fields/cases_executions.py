@@ -29,11 +29,14 @@ def listed(w, _):
     return w.executions()
 
 
-method("Enqueue", lambda w: {"job": w.job}, ENQUEUE | {"validate_only": Acts(True)}, then=listed)
+ALONE = ["validate_only", "manual"]
+method(
+    "Enqueue", lambda w: {"job": w.job}, ENQUEUE | dict.fromkeys(ALONE, Acts(True)), then=listed
+)
 method(
     "EnqueueBatch",
     lambda w: {"requests": [{"job": w.other_job}, {"job": w.job}]},
-    under("requests", ENQUEUE | {"validate_only": Guards(True)}),
+    under("requests", ENQUEUE | dict.fromkeys(ALONE, Guards(True))),
     then=listed,
 )
 method(

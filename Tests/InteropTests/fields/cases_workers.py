@@ -156,7 +156,7 @@ def followed(w, _):
 
 def follow_ups():
     """A follow-up has the cause of its report, and the answer has no place for warnings."""
-    cases = ENQUEUE | {"validate_only": Guards(True)}
+    cases = ENQUEUE | dict.fromkeys(["validate_only", "manual"], Guards(True))
     cases |= dict.fromkeys(["causation", "correlation"], Guards("0000000000001"))
     for path, case in cases.items():
         if isinstance(case, Sent):

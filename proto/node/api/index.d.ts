@@ -294,7 +294,7 @@ export interface ExecutionProgress { percent: number; message: string; }
 export interface ExecutionProgressInput { percent?: number; message?: string; }
 export interface ApprovalState { decision: ApprovalState_Decision; by: string; note: string; time?: Date; expireTime?: Date; role: Access_Role; notSelf: boolean; requesters: string[]; revision: number; approvers: string[]; notEditor: boolean; editors: string[]; }
 export interface ApprovalStateInput { decision?: ApprovalState_Decision; by?: string; note?: string; time?: Date; expireTime?: Date; role?: Access_Role; notSelf?: boolean; requesters?: ReadonlyArray<string>; revision?: number; approvers?: ReadonlyArray<string>; notEditor?: boolean; editors?: ReadonlyArray<string>; }
-export interface EnqueueRequest { job: string; payload?: any; contentType: string; queue: string; priority: number; dedupKey: string; concurrencyKey: string; fairnessKey: string; notBeforeTime?: Date; delay?: number; labels: Record<string, string>; startByTime?: Date; finishByTime?: Date; deduplication?: Deduplication; retry?: RetryPolicy; timeouts?: Timeouts; placement?: Placement; pools: PoolClaim[]; parent: string; children: EnqueueRequest[]; childPolicy: Execution_ChildPolicy; causation: string; correlation: string; target?: Target; fairnessWeight: number; validateOnly: boolean; }
+export interface EnqueueRequest { job: string; payload?: any; contentType: string; queue: string; priority: number; dedupKey: string; concurrencyKey: string; fairnessKey: string; notBeforeTime?: Date; delay?: number; labels: Record<string, string>; startByTime?: Date; finishByTime?: Date; deduplication?: Deduplication; retry?: RetryPolicy; timeouts?: Timeouts; placement?: Placement; pools: PoolClaim[]; parent: string; children: EnqueueRequest[]; childPolicy: Execution_ChildPolicy; causation: string; correlation: string; target?: Target; fairnessWeight: number; validateOnly: boolean; manual: boolean; }
 export interface EnqueueRequestInput {
   /** The name or ID of the job. Required. */ job?: string;
   /** The input of the execution, up to the size in the setting `payload_bytes`. */ payload?: unknown;
@@ -322,6 +322,7 @@ export interface EnqueueRequestInput {
   /** On how many hosts the execution runs. The default is the job's target. */ target?: TargetInput;
   /** The share of starts for the fairness key, from 1 to 1,000. It overrides the job's weight, but not a weight that the queue sets for the key. */ fairnessWeight?: number;
   /** If true, the request is checked but nothing is changed. */ validateOnly?: boolean;
+  /** If true, the execution's origin is MANUAL, as with `ExecuteJob`. Only `Enqueue` accepts this field, and not for children. */ manual?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;
   /** Delays the execution until this time. It cannot be combined with `delay`. */ notBefore?: Date; }

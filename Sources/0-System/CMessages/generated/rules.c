@@ -758,6 +758,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 13, 4, 0, 0},
   {9, 0, 1, 32, 0},
   {1, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 21, 3, 0, 0},
@@ -4212,6 +4213,7 @@ const char *const carillon_field_names[] = {
   "target",
   "fairness_weight",
   "validate_only",
+  "manual",
   NULL,
   "execution",
   "disposition",
@@ -7011,385 +7013,385 @@ const carillon_message_rule carillon_message_rules[] = {
   {695, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
   {707, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
   {711, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
-  {724, 32, 10, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {756, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {762, 2, 10, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {764, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {766, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {770, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {782, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {787, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {789, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {794, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {800, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {803, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {814, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
-  {819, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {827, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {832, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {840, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {843, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {848, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {857, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {865, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {873, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {879, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {886, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {889, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {891, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {898, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {903, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {936, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {939, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {944, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {947, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {949, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {952, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {959, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {964, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {996, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {1010, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {1012, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {1018, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {1026, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {1087, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1091, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1097, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1100, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1102, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1108, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1113, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1118, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1122, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1127, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1129, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1134, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1138, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1143, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1148, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1151, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1160, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1168, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1173, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1178, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1183, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1192, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1198, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1201, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1222, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1225, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1227, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1232, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1235, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1240, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1244, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1248, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1253, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1270, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1276, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1327, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1332, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1337, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1340, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1343, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1356, 94, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1450, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1471, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1476, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1479, 31, 11, 0, 0}, /* carillon.v1.Complete */
-  {1510, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1541, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1545, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1554, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1566, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1568, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1572, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1578, 13, 11, 0, 0}, /* carillon.v1.WorkRequest */
-  {1591, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1593, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1596, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1599, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1607, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1613, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1618, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1620, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1631, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1634, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1638, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1640, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1642, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1646, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1650, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1656, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1660, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1664, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1666, 4, 11, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1670, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1673, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1677, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1680, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1684, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1687, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1691, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1693, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1699, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1705, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1731, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1736, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1741, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1743, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1748, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1751, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1789, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1792, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1796, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1798, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1803, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1808, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1813, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1818, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1820, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1824, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1829, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1863, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1866, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1868, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1873, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1876, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1881, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1885, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1894, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1898, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1901, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1903, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1910, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1920, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1923, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1927, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1930, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1980, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1985, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1989, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1996, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2037, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2037, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2041, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2044, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2052, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2061, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2065, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2069, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2074, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2082, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2086, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2088, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2092, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2094, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2098, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2104, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2106, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2109, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2114, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2122, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2128, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2132, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2135, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2139, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2139, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2145, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2167, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2170, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2173, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2178, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2180, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2182, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2188, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2197, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2205, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2211, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2215, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2220, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2223, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2227, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2230, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2237, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2242, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2250, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2259, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2297, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2300, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2302, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2307, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2310, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2315, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2319, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2365, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2368, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2370, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2375, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2378, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2383, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2387, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2391, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2393, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2398, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2404, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2408, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2411, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2414, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2420, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2422, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2424, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2426, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2431, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2436, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2440, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2444, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2447, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2453, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2455, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2458, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2460, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2464, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2467, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2472, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2478, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2481, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2485, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2489, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2524, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2530, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2533, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2537, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2539, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2545, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2550, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2557, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2560, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2564, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2569, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2571, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2577, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2579, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2582, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2588, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2590, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2592, 95, 65535, 0, 0}, /* carillon.v1.Job */
-  {2687, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2717, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2733, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2737, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2740, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2743, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2748, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2751, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2754, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2757, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2759, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2766, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2771, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2780, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2785, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2810, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2815, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2818, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2821, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2829, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2834, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2839, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2844, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2847, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2852, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2864, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2879, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2881, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2887, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2892, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2895, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2899, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2913, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2918, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2921, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2929, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2933, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2935, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2938, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2944, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2950, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2952, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2954, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2957, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2962, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2985, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2993, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3000, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3004, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3017, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3022, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3030, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3032, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3037, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3046, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3048, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3053, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3057, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3060, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3065, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3070, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3074, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3077, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3080, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3087, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3094, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3135, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3166, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3197, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3207, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3207, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3212, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3215, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3217, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3220, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3223, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3228, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3232, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3238, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3241, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3244, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3246, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3248, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3250, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3264, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3284, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3289, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3292, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3296, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3299, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3304, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3307, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3309, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3330, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3333, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3335, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3340, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3343, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3348, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3352, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3354, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3356, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3360, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3364, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3369, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3372, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3376, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3381, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3383, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3387, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3434, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3440, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3440, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3445, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3448, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {724, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {757, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {763, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {765, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {767, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {771, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {783, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {788, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {790, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {795, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {801, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {804, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {815, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {820, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {828, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {833, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {841, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {844, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {849, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {858, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {866, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {874, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {880, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {887, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {890, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {892, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {899, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {904, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {937, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {940, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {945, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {948, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {950, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {953, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {960, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {965, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {997, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {1011, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {1013, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {1019, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {1027, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1088, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1092, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1098, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1101, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1103, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1109, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1114, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1119, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1123, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1128, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1130, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1135, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1139, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1144, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1149, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1152, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1161, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1169, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1174, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1179, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1184, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1193, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1199, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1202, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1223, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1226, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1228, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1233, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1236, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1241, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1245, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1249, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1254, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1271, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1277, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1328, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1333, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1338, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1341, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1344, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1357, 94, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1451, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1472, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1477, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1480, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1511, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1542, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1546, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1555, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1567, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1569, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1573, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1579, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1592, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1594, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1597, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1600, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1608, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1614, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1619, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1621, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1632, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1635, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1639, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1641, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1643, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1647, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1651, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1657, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1661, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1665, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1667, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1671, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1674, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1678, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1681, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1685, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1688, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1692, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1694, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1700, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1706, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1732, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1737, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1742, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1744, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1749, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1752, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1790, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1793, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1797, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1799, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1804, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1809, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1814, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1819, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1821, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1825, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1830, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1864, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1867, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1869, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1874, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1877, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1882, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1886, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1895, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1902, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1904, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1911, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1921, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1924, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1928, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1931, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1981, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1986, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1990, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1997, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2038, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2038, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2042, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2045, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2053, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2062, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2066, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2070, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2075, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2083, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2087, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2089, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2093, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2095, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2099, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2105, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2107, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2110, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2115, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2123, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2129, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2133, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2136, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2140, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2140, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2146, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2168, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2171, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2174, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2179, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2181, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2183, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2189, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2198, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2206, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2212, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2216, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2221, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2224, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2228, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2231, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2238, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2243, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2251, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2260, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2298, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2301, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2303, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2308, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2311, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2316, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2320, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2366, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2369, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2371, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2376, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2379, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2384, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2388, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2392, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2394, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2399, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2405, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2409, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2412, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2415, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2421, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2423, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2425, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2427, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2432, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2437, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2441, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2445, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2448, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2454, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2456, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2459, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2461, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2465, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2468, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2473, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2479, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2482, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2486, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2490, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2525, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2531, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2534, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2538, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2540, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2546, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2551, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2558, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2561, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2565, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2570, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2572, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2578, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2580, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2583, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2589, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2591, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2593, 95, 65535, 0, 0}, /* carillon.v1.Job */
+  {2688, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2718, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2734, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2738, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2741, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2744, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2749, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2752, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2755, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2758, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2760, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2767, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2772, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2781, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2786, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2811, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2816, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2819, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2822, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2830, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2835, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2840, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2845, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2848, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2853, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2865, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2880, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2882, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2888, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2893, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2896, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2900, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2914, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2919, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2922, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2930, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2934, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2936, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2939, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2945, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2951, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2953, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2955, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2958, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2963, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2986, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2994, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3001, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3005, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3018, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3023, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3031, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3033, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3038, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3047, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3049, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3054, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3058, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3061, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3066, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3071, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3075, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3078, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3081, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3088, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3095, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3136, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3167, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3198, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3208, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3208, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3213, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3216, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3218, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3221, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3224, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3229, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3233, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3239, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3242, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3245, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3247, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3249, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3251, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3265, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3285, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3293, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3297, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3300, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3308, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3310, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3331, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3334, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3336, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3341, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3344, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3349, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3353, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3355, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3357, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3361, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3365, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3370, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3373, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3377, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3382, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3384, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3388, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3435, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3441, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3446, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3449, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8428,51 +8430,51 @@ const char *const carillon_field_deprecations[] = {
   [704] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
   [705] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
   [710] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [793] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [802] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [868] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [1070] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [1077] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [1079] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1350] = "Send all requests that have no result again. None is applied twice.",
-  [1353] = "Use the results of log chunks to limit the rate of logs.",
-  [1386] = "Use the member `event` of the listener's payload.",
-  [1606] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1716] = "A session does not belong to any node.",
-  [1720] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1722] = "Use `create_time` and the `worker.*` events.",
-  [1725] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1753] = "Queues have no IDs. Use `name`.",
-  [1763] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1770] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1936] = "Use `address`, which also serves clients.",
-  [1953] = "Use `log_bytes` for the size of the log.",
-  [1954] = "Use Diagnose, which compares the clocks.",
-  [1956] = "Use the node's metrics.",
+  [794] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [803] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [869] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [1071] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [1078] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [1080] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1351] = "Send all requests that have no result again. None is applied twice.",
+  [1354] = "Use the results of log chunks to limit the rate of logs.",
+  [1387] = "Use the member `event` of the listener's payload.",
+  [1607] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1717] = "A session does not belong to any node.",
+  [1721] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1723] = "Use `create_time` and the `worker.*` events.",
+  [1726] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1754] = "Queues have no IDs. Use `name`.",
+  [1764] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1771] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1937] = "Use `address`, which also serves clients.",
+  [1954] = "Use `log_bytes` for the size of the log.",
+  [1955] = "Use Diagnose, which compares the clocks.",
   [1957] = "Use the node's metrics.",
   [1958] = "Use the node's metrics.",
-  [1959] = "Use `log_bytes` for the size of the log.",
-  [1998] = "A cluster has no name. Use its ID in `cluster`.",
-  [2143] = "Use the time of the event `zones.updated`.",
-  [2164] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2975] = "Use `Job.isolation`.",
-  [2980] = "Use `Job.labels`.",
-  [2988] = "Use `Job.description`.",
-  [3394] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [1959] = "Use the node's metrics.",
+  [1960] = "Use `log_bytes` for the size of the log.",
+  [1999] = "A cluster has no name. Use its ID in `cluster`.",
+  [2144] = "Use the time of the event `zones.updated`.",
+  [2165] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [2976] = "Use `Job.isolation`.",
+  [2981] = "Use `Job.labels`.",
+  [2989] = "Use `Job.description`.",
   [3395] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3396] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3396] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [3397] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3411] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3416] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3398] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3412] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [3417] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3418] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3420] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3421] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3422] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3423] = "Use `retention`.",
+  [3418] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3419] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3421] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3422] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3423] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [3424] = "Use `retention`.",
-  [3428] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3451] = NULL,
+  [3425] = "Use `retention`.",
+  [3429] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3452] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

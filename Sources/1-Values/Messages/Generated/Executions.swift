@@ -1165,8 +1165,11 @@ public struct EnqueueRequest: WireMessage {
   public var fairnessWeight: UInt32 = 0
   /// If true, the request is checked but nothing is changed.
   public var validateOnly: Bool = false
+  /// If true, the execution's origin is MANUAL, as with `ExecuteJob`. Only `Enqueue` accepts this field,
+  /// and not for children.
+  public var manual: Bool = false
 
-  public init(job: String = "", payload: Bytes = [], contentType: String = "", queue: String = "", priority: UInt32 = 0, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", notBeforeTime: Instant? = nil, delay: TimeSpan? = nil, labels: [Label] = [], startByTime: Instant? = nil, finishByTime: Instant? = nil, deduplication: Deduplication? = nil, retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, placement: Placement? = nil, pools: [PoolClaim] = [], parent: String = "", children: [EnqueueRequest] = [], childPolicy: Execution.ChildPolicy = .unspecified, causation: String = "", correlation: String = "", target: Target? = nil, fairnessWeight: UInt32 = 0, validateOnly: Bool = false) {
+  public init(job: String = "", payload: Bytes = [], contentType: String = "", queue: String = "", priority: UInt32 = 0, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", notBeforeTime: Instant? = nil, delay: TimeSpan? = nil, labels: [Label] = [], startByTime: Instant? = nil, finishByTime: Instant? = nil, deduplication: Deduplication? = nil, retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, placement: Placement? = nil, pools: [PoolClaim] = [], parent: String = "", children: [EnqueueRequest] = [], childPolicy: Execution.ChildPolicy = .unspecified, causation: String = "", correlation: String = "", target: Target? = nil, fairnessWeight: UInt32 = 0, validateOnly: Bool = false, manual: Bool = false) {
     self.job = job
     self.payload = payload
     self.contentType = contentType
@@ -1190,6 +1193,7 @@ public struct EnqueueRequest: WireMessage {
     self.correlation = correlation
     self.fairnessWeight = fairnessWeight
     self.validateOnly = validateOnly
+    self.manual = manual
     self.retryBox = retry.map { Box($0) }
     self.timeoutsBox = timeouts.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -3515,6 +3519,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
     }
     self.fairnessWeight = unsafe c.pointee.fairness_weight
     self.validateOnly = unsafe c.pointee.validate_only != 0
+    self.manual = unsafe c.pointee.manual != 0
   }
 
   @inline(never)
@@ -3597,6 +3602,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.fairness_weight = fairnessWeight
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+    unsafe c.pointee.manual = manual ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3627,6 +3633,7 @@ extension EnqueueRequest: @unsafe ProtobufCBacked {
     writer.field("target", target)
     writer.field("fairnessWeight", fairnessWeight)
     writer.field("validateOnly", validateOnly)
+    writer.field("manual", manual)
     writer.endObject()
   }
 }

@@ -719,6 +719,7 @@ extension Comments {
     carillon.v1.EnqueueRequest.finish_by_time The execution is reported as late if it has not ended by this time. It replaces `timeouts.finish_within`.
     carillon.v1.EnqueueRequest.job The name or ID of the job. Required.
     carillon.v1.EnqueueRequest.labels Labels for finding the execution in lists.
+    carillon.v1.EnqueueRequest.manual If true, the execution's origin is MANUAL, as with `ExecuteJob`. Only `Enqueue` accepts this field, and not for children.
     carillon.v1.EnqueueRequest.not_before_time Delays the execution until this time. It cannot be combined with `delay`.
     carillon.v1.EnqueueRequest.parent The ID of a live execution to which this one is added as a child. If the parent is running, it runs again after its children have ended.
     carillon.v1.EnqueueRequest.payload The input of the execution, up to the size in the setting `payload_bytes`.

@@ -1642,6 +1642,7 @@ class EnqueueRequest(_Message):
     target: _api.Target
     fairness_weight: _b.int
     validate_only: _b.bool
+    manual: _b.bool
     def __init__(_self, *,
         job: _b.str | None = ...,
         payload: _b.bytes | None = ...,
@@ -1669,6 +1670,7 @@ class EnqueueRequest(_Message):
         target: _api.Target | _b.dict[_b.str, _t.Any] | None = ...,
         fairness_weight: _b.int | None = ...,
         validate_only: _b.bool | None = ...,
+        manual: _b.bool | None = ...,
     ) -> None: ...
 class EnqueueResponse(_Message):
     Disposition: _Enum

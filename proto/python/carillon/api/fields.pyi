@@ -143,6 +143,7 @@ EnqueueRequestKeywords = _t.TypedDict("EnqueueRequestKeywords", {
     "target": "_api.Target | TargetFields | None",
     "fairness_weight": "int | None",
     "validate_only": "bool | None",
+    "manual": "bool | None",
 }, total=False)
 EventDraftKeywords = _t.TypedDict("EventDraftKeywords", {
     "content_type": "str | None",
@@ -349,6 +350,7 @@ EnqueueRequestFields = _t.TypedDict("EnqueueRequestFields", {
     "target": "_api.Target | TargetFields | None",
     "fairness_weight": "int | None",
     "validate_only": "bool | None",
+    "manual": "bool | None",
 }, total=False)
 RetentionRuleFields = _t.TypedDict("RetentionRuleFields", {
     "age": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",

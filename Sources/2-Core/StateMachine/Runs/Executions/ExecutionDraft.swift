@@ -27,6 +27,7 @@ struct ExecutionDraft {
 
   @inline(never)
   private mutating func read(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
+    if request.manual, !path.isEmpty { throw .meaningless("\(path)manual") }
     if !request.contentType.isEmpty {
       try Bounds.check(text: request.contentType, "\(path)content_type", 255)
       contentType = request.contentType

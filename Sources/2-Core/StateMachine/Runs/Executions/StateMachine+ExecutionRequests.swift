@@ -65,6 +65,7 @@ extension StateMachine {
     _ request: EnqueueRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     var new = try plan(request, command, path: "")
+    if request.manual { new.origin = .manual }
     let decision = deduplicate(&new)
     guard decision.creates else {
       try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
@@ -77,6 +78,7 @@ extension StateMachine {
     if !request.queue.isEmpty { new = resolveQueue(of: new, named: request.queue, &output) }
     let (job, rule, hasOptions) = (new.job, new.placement, !new.options.isEmpty)
     let id = carryOut(decision, for: consume new, &output)
+    if request.manual { noteManualRun(id, of: job, &output) }
     let children = hasOptions ? createChildren(of: id, &output) : []
     guard output.wantsAnswers else { return .success([]) }
     var response = response(naming: id, decision.disposition)

@@ -2901,7 +2901,7 @@ const ProtobufCMessageDescriptor carillon__v1__enqueue_request__labels_entry__de
   (ProtobufCMessageInit) carillon__v1__enqueue_request__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__enqueue_request__field_descriptors[26] =
+static const ProtobufCFieldDescriptor carillon__v1__enqueue_request__field_descriptors[27] =
 {
   {
     "job",
@@ -3215,6 +3215,18 @@ static const ProtobufCFieldDescriptor carillon__v1__enqueue_request__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "manual",
+    32,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnqueueRequest, manual),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__enqueue_request__field_indices_by_name[] = {
   21,   /* field[21] = causation */
@@ -3231,6 +3243,7 @@ static const unsigned carillon__v1__enqueue_request__field_indices_by_name[] = {
   12,   /* field[12] = finish_by_time */
   0,   /* field[0] = job */
   10,   /* field[10] = labels */
+  26,   /* field[26] = manual */
   8,   /* field[8] = not_before_time */
   18,   /* field[18] = parent */
   1,   /* field[1] = payload */
@@ -3248,7 +3261,7 @@ static const ProtobufCIntRange carillon__v1__enqueue_request__number_ranges[2 + 
 {
   { 1, 0 },
   { 16, 10 },
-  { 0, 26 }
+  { 0, 27 }
 };
 const ProtobufCMessageDescriptor carillon__v1__enqueue_request__descriptor =
 {
@@ -3258,7 +3271,7 @@ const ProtobufCMessageDescriptor carillon__v1__enqueue_request__descriptor =
   "Carillon__V1__EnqueueRequest",
   "carillon.v1",
   sizeof(Carillon__V1__EnqueueRequest),
-  26,
+  27,
   carillon__v1__enqueue_request__field_descriptors,
   carillon__v1__enqueue_request__field_indices_by_name,
   2,  carillon__v1__enqueue_request__number_ranges,

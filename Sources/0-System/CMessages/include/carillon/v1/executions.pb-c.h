@@ -527,10 +527,11 @@ struct  Carillon__V1__EnqueueRequest
   Carillon__V1__Target *target;
   uint32_t fairness_weight;
   protobuf_c_boolean validate_only;
+  protobuf_c_boolean manual;
 };
 #define CARILLON__V1__ENQUEUE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__enqueue_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, 0,NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, 0,NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, 0, 0 }
 
 
 struct  Carillon__V1__EnqueueResponse
