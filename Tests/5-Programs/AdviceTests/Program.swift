@@ -11,7 +11,7 @@ struct Program {
   static let all = [Program(root: Clusterctl.self), Program(root: Clusterd.self)]
 
   /// The names of the top-level commands, as alternatives of a regular expression.
-  static let firstWords = all.flatMap(\.root.configuration.subcommands).map { $0._commandName }
+  static let firstWords = all.flatMap { $0.root.configuration.subcommands }.map { $0._commandName }
     .joined(separator: "|")
 
   let root: any ParsableCommand.Type
