@@ -6,6 +6,7 @@ struct Pattern {
 
   init(_ pattern: String) {
     // The patterns are constants, so an invalid one fails every test.
+    // swift-format-ignore: NeverUseForceTry
     expression = try! NSRegularExpression(pattern: pattern)
   }
 

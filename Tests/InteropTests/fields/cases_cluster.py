@@ -327,7 +327,11 @@ method("AddMember", newcomer, NEWCOMER | {"learner": Acts(True)}, then=members)
 method("RemoveMember", announced, MEMBER | {"member": Acts()}, then=members)
 for name, fields, test in [
     ("PromoteMember", "member validate_only expected_configuration_index", MEMBERS + "learner"),
-    ("MoveMember", "member address validate_only", "ProcessTests/AddressTests.swift:followerMovesByCommand"),
+    (
+        "MoveMember",
+        "member address validate_only",
+        "ProcessTests/AddressTests.swift:followerMovesByCommand",
+    ),
     ("TransferLeadership", "member", MEMBERS + "wipedIsNotUp"),
     ("ReplaceMember", "member address name validate_only expected_configuration_index", CLUSTER),
     ("Compact", "node", "ServicesTests/ServicesTests.swift:compact"),

@@ -30,9 +30,7 @@ def listed(w, _):
 
 
 ALONE = ["validate_only", "manual"]
-method(
-    "Enqueue", lambda w: {"job": w.job}, ENQUEUE | dict.fromkeys(ALONE, Acts(True)), then=listed
-)
+method("Enqueue", lambda w: {"job": w.job}, ENQUEUE | dict.fromkeys(ALONE, Acts(True)), then=listed)
 method(
     "EnqueueBatch",
     lambda w: {"requests": [{"job": w.other_job}, {"job": w.job}]},
