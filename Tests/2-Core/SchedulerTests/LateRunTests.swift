@@ -39,7 +39,8 @@ import Units
     }
     #expect(asked == ([40], 4))
     let frozen = secondsThatRun {
-      $0.send(.freeze, FreezeRequest(scope: .schedules), at: start + .seconds(35))
+      let freeze = FreezeRequest(scope: .schedules, untilTime: start + .seconds(52))
+      $0.send(.freeze, freeze, at: start + .seconds(35))
     }
     #expect(frozen == ([30], 4))
   }

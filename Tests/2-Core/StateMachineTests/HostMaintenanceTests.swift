@@ -211,7 +211,9 @@ extension SingleNode {
     for round in 1...14 {
       inbox.node.fireSchedule(after: .minutes(10))
       inbox.wait(.minutes(6))
-      if round == 12 { grants = inbox.node.dispatch(sessions) }
+      guard round == 12 else { continue }
+      inbox.node.tick(after: .seconds(1))
+      grants = inbox.node.dispatch(sessions)
     }
     for grant in grants { inbox.node.complete(grant) }
     inbox.wait(.minutes(3))

@@ -18,6 +18,7 @@ import Units
       let isAllowed =
         role.covers(method.role) || role == .runner && kind.admitsRunners
         || role == .approver && [.approveExecution, .refuseExecution].contains(kind)
+        || role == .syncer && kind == .recordSync
       #expect((outcome.reason == .permissionDenied) != isAllowed, "\(role)")
     }
     #expect(node.send(kind, Empty(), principal: "anonymous").reason == .permissionDenied)

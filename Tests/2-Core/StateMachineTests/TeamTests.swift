@@ -205,6 +205,8 @@ import Units
     #expect(node.send(.applyJobs, request, principal: "a-dev").reason == .permissionDenied)
     let record = RecordSyncRequest(team: "a", sync: Team.Sync())
     #expect(node.send(.recordSync, record, principal: "a-dev").reason == .permissionDenied)
+    node.grant("other-git", .syncer, Binding(owner: "other"))
+    #expect(node.send(.recordSync, record, principal: "other-git").reason == .permissionDenied)
   }
 
   @Test mutating func channelOfOneTeamIsNotForAnother() throws {

@@ -92,7 +92,6 @@ extension NodeCluster {
           node.step(.changeMembers(call, MembershipChange(.move(id, to: address.description))))
         }
       }
-      try await Task.sleep(for: .milliseconds(100))
       return await onLoop(index) { $0.addressIndex > .zero && !$0.isChangingMembers } == true
     }
   }

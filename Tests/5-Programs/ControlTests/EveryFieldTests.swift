@@ -38,7 +38,9 @@ import Units
     for path in ["id", "warnings"] {
       #expect(!paths.contains(path))
     }
-    let all = paths + MessageType(ExecuteJobRequest.self).leaves.map(\.path)
+    let all =
+      paths + MessageType(ExecuteJobRequest.self).leaves.map(\.path)
+      + MessageType(EnqueueRequest.self).leaves.map(\.path)
     for excluded in EveryField.excluded.keys { #expect(all.contains { $0.isOrIsIn(excluded) }) }
   }
 

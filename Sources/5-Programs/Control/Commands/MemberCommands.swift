@@ -280,6 +280,7 @@ struct MemberMove: ClusterCommand {
 
       Examples:
         clusterctl member move n1 10.0.0.1:7600
+        clusterctl member move n3 n3.example.com:7600 --dry-run
       """)
 
   @OptionGroup var global: GlobalOptions

@@ -87,15 +87,15 @@ extension StateMachine {
     guard present.isEmpty || entry.room > min(boots, Self.maxBootJobs) + Self.margin else {
       return false
     }
+    set(nil, ofHost: name, &output)
     // The wait for the host does not count toward the alerts of the runs that can start now.
-    let own = version.follows(.drainsExcuseRuns) ? workers(onHost: name).filter(\.requestsWork) : []
+    let own = version.follows(.drainsExcuseRuns) ? workers(onHost: name).filter(\.takesWork) : []
     for job in jobs.order where !own.isEmpty && jobs[job: job].live > jobs[job: job].running {
       guard demands(ofJob: job).contains(where: { depends($0, on: own) }) else { continue }
       var watch = notificationState.watches[jobs[job: job].id]
       watch.enabled = time
       notificationState.watches.set(watch, of: jobs[job: job].id, &output)
     }
-    set(nil, ofHost: name, &output)
     requireTest(ofHost: name, &output)
     if old.until != nil, workers(onHost: name).contains(where: \.takesWork),
       silenceEnd(host: name) == nil
