@@ -58,6 +58,7 @@ def make(node: Node, is_thin: bool) -> tuple[dict[str, Any], list[Worker]]:
         for role, words in GRANTS.items()
     }
     node.token = facts["tokens"]["admin"]
+    node.post("/teams", name="research", operators=["group:researchers"])
     return facts, list(history.workers.values())
 
 

@@ -26,7 +26,9 @@ const pem = (source) => (source && !source.includes("-----BEGIN") ? readFileSync
 /** @param {string} token */
 function checked(token) {
   if (/^[!-~]*$/.test(token)) return token;
-  throw new TypeError("invalid token: use the single ASCII word that 'clusterctl access grant NAME ROLE -o name' prints");
+  throw new TypeError(
+    "invalid token: use the single ASCII word that 'clusterctl access grant NAME ROLE -o name' prints",
+  );
 }
 
 /** @param {ConnectionOptions} options */
