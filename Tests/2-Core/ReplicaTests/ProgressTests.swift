@@ -173,6 +173,23 @@ import Units
     #expect(status(followers[0])?.impairment == nil && status(leader)?.peerImpairments == [:])
   }
 
+  /// When shared storage recovers, the leader may still be in its last slow sync.
+  @Test(arguments: [100, 125, 150], [400, 1] as [UInt64])
+  func leaderYieldsOnlyToADiskThatWasFastAllAlong(writes: Int, followerDelay: UInt64) {
+    func write(times: Int) {
+      for _ in 0..<times {
+        cluster.enqueueWithoutWaiting(simulation.leader ?? leader)
+        cluster.wait(.milliseconds(20))
+      }
+    }
+    for node in simulation.nodes { node.diskDelays[.slowCluster] = followerDelay...followerDelay }
+    simulation.nodes[leader].diskDelays[.slowCluster] = 1_500...1_500
+    write(times: writes)
+    for node in simulation.nodes { node.diskDelays = [:] }
+    write(times: 100)
+    #expect(hadElection == (followerDelay == 1))
+  }
+
   @Test func slowClusterKeepsItsLeaderAndCanTransferIt() {
     for node in simulation.nodes { node.diskDelays[.slowCluster] = 1_500...1_500 }
     #expect(write(seconds: 8) == [[], [], []] && !hadElection)

@@ -78,6 +78,9 @@ struct LeaderProgress: Sendable {
     /// Its match index at the last sample.
     var match = LogIndex.zero
     var replication = Probe()
+    /// The longest sync time that it has reported since the leader's log fell behind. When shared storage
+    /// recovers, a follower's syncs can be fast again while the leader still waits for its last slow one.
+    var syncTime = TimeSpan.zero
 
     mutating func record(_ response: HeartbeatResponse) {
       (health, received) = (response.health, response.matched)

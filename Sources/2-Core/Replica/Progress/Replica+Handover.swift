@@ -65,6 +65,7 @@ extension Replica {
     let commit = raft.commitIndex
     var isCatchingUp = false
     leadership.progress.cutOff = []
+    leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
     for peer in raft.peers where peer.id != identity.node {
       var follower = leadership.progress.followers[peer.id] ?? LeaderProgress.Follower()
       let awaits = awaitsEntries(peer)
@@ -72,6 +73,8 @@ extension Replica {
         isCatchingUp = true
       }
       follower.match = peer.match
+      let earlier = leadership.progress.ownLog.age > .zero ? follower.syncTime : .zero
+      follower.syncTime = max(earlier, follower.health?.syncTime ?? .zero)
       follower.replication.sample(peer.match, toward: commit, after: awaits ? elapsed : .zero)
       if peer.replication == .snapshot { follower.replication = Probe() }
       if follower.replication.age >= limits.progressTimeout {
@@ -79,7 +82,6 @@ extension Replica {
       }
       leadership.progress.followers[peer.id] = follower
     }
-    leadership.progress.ownLog.sample(raft.persistedIndex, toward: commit, after: elapsed)
     let isStuck = leadership.progress.commit.target > commit.rawValue && isNetworkToBlame
     leadership.progress.commit.sample(
       commit, toward: raft.last.index,
@@ -124,7 +126,9 @@ extension Replica {
     guard lag >= .zero, now >= progress.overloadedUntil else { return }
     handOver(
       toOneOf: raft.peers.filter { peer in
-        health(of: peer).map { $0.fitness != .unfit && $0.syncTime * 4 <= lag } ?? false
+        guard let follower = leadership.progress.followers[peer.id], let health = follower.health
+        else { return false }
+        return health.fitness != .unfit && max(health.syncTime, follower.syncTime) * 4 <= lag
       })
   }
 
