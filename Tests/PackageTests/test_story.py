@@ -168,8 +168,9 @@ class Story(unittest.TestCase):
         self.admin(CERTIFICATES)
         for number in 1, 2, 3:
             self.configure(number).sh("sudo carillon-start" + " --found" * (number == 1))
-        self.admin(USE)
-        self.variables = USE.splitlines()[0]
+        # The rest of the block applies the examples, which may need the newer release.
+        self.variables, wait = USE.splitlines()[:2]
+        self.admin(wait)
         self.start_work(self.admin)
 
     def five_machines(self):
