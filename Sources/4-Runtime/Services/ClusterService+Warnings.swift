@@ -105,10 +105,13 @@ extension ClusterService {
         draining.count == 1
         ? "1 worker is draining and accepts" : "\(draining.count) workers are draining and accept"
       let more = draining.count > names.count ? " and others" : ""
+      let isNode = node.readMachine { machine in
+        machine.allSessions.contains { $0.name == draining[0] && machine.isDrainedForRestart($0) }
+      }
       let text =
         """
         \(who) no new work: \(names.joined(separator: ", "))\(more); to undo this, run \
-        'clusterctl worker drain \(draining[0]) --undo'
+        'clusterctl \(isNode == true ? "member" : "worker") drain \(draining[0]) --undo'
         """
       warnings.append(Warning(code: .workersDraining, subjects: names, message: text))
     }

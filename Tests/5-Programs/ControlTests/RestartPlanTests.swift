@@ -16,10 +16,12 @@ import Units
     status.members = (1...voters).map { number in
       var member = ClusterMember(name: "n\(number)", id: UInt64(number))
       (member.voter, member.up, member.uptime, member.seenTime) = (true, true, .hours(1), Self.now)
+      member.match = 100
       return member
     }
     let labels = [Label("node", holder), Label("time", "\((Self.now - age).microseconds)")]
-    return RestartPlan(status: status, node: status.members[0], turn: Pool(labels: labels))
+    return RestartPlan(
+      status: status, node: status.members[0], turn: Pool(labels: labels), earlierIndex: 100)
   }
 
   private func name(_ write: RestartPlan.Write) -> String {
@@ -36,7 +38,7 @@ import Units
 
   @Test(arguments: 1...7) func nodeIsSafeOnlyIfAMajorityRemains(voters: Int) {
     let faults: [(inout ClusterMember) -> Void] = [
-      { $0.up = false }, { $0.uptime = nil }, { $0.draining = true }, { $0.lag = 5_000 },
+      { $0.up = false }, { $0.uptime = nil }, { $0.draining = true }, { $0.match = 99 },
       { $0.impairment = .logSync }, { $0.disk = .critical }, { $0.snapshotPercent = 10 },
       { ($0.uptime, $0.seenTime) = (.seconds(1), Self.now - .seconds(2)) },
     ]
@@ -48,6 +50,16 @@ import Units
         #expect(step(plan) == (isSafe ? "safe" : "wait"), "\(failed) failed")
       }
     }
+  }
+
+  @Test func voterThatMayBeLateDoesNotCount() {
+    var plan = plan()
+    (plan.earlierIndex, plan.status.members[1].lag) = (nil, 1)
+    #expect(step(plan) == "wait")
+    plan.earlierIndex = 100
+    #expect(step(plan) == "safe")
+    plan.status.warningDetails = [Warning(code: .clusterTimeAhead, subjects: ["n2"])]
+    #expect(step(plan) == "wait")
   }
 
   @Test func turnOfAnotherNodeLastsUntilItRestartsOrExpires() {
@@ -70,13 +82,13 @@ import Units
     #expect(step(plan) == "wait")
     (plan.workers, plan.host) = ([Worker(name: "n1")], Host(name: "a", workers: ["n1"]))
     #expect(step(plan) == "DrainHost")
-    plan.host?.maintenance = Pause(note: RestartPlan.note, untilTime: Self.now + .minutes(11))
+    if case .write(let write) = plan.nextStep {
+      #expect(write.request as? DrainHostRequest == .init(host: "a", note: RestartPlan.note))
+    }
+    plan.host?.maintenance = Pause(note: RestartPlan.note)
     plan.host?.work = [Host.Work(), Host.Work(obstacle: "approval")]
     #expect(step(plan) == "wait")
     #expect(plan.cancellation.map(name) == ["ResumeHost", "UpdatePool"])
-    plan.host?.maintenance?.untilTime = Self.now + .minutes(9)
-    #expect(step(plan) == "DrainHost")
-    plan.host?.maintenance?.untilTime = Self.now + .minutes(12)
     plan.host?.work.removeFirst()
     #expect(step(plan) == "DrainWorker")
     plan.workers[0].drain = .init(note: RestartPlan.note)

@@ -21,7 +21,7 @@ extension ProcessTests {
       active
       clusterctl member drain n1 2> said &
       until grep 'waiting for.*flow' said; do sleep 0.1; done
-      kill $!
+      kill -HUP $!
       status 1 wait $!
       active
 
@@ -34,6 +34,7 @@ extension ProcessTests {
       grep 'the restart of node n1' said
       clusterctl doctor > said || true
       grep 'drained for a restart' said
+      clusterctl status | grep 'member drain n1 --undo'
       """#
 
     private static let after = #"""

@@ -139,8 +139,12 @@ struct Diagnosis {
     }
     facts.time = node.clockWarning.map { .bad($0.text, Node.clockRemedy) }
     facts.trial = node.trial
-    let worker = node.readMachine { $0.allSessions.last { $0.name == own.name } }
-    facts.awaitsRestart = worker?.drain.note == "node restart" && worker?.leases.isEmpty == true
+    facts.awaitsRestart =
+      node.readMachine { machine in
+        machine.allSessions.contains {
+          $0.name == own.name && $0.leases.isEmpty && machine.isDrainedForRestart($0)
+        }
+      } == true
     facts.workers =
       node.readMachine { machine in
         machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }

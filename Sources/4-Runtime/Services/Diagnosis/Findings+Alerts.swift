@@ -61,7 +61,7 @@ extension Findings {
   }
 
   var restart: Finding? {
-    let remedy = "restart the node, or run 'clusterctl member drain \(facts.name) --undo'"
+    let remedy = "run 'clusterctl member drain \(facts.name) --undo', unless you will restart it"
     return facts.awaitsRestart ? .warning("the node is drained for a restart", remedy) : nil
   }
 

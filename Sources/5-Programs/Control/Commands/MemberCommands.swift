@@ -329,19 +329,28 @@ struct MemberRemove: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     if !dryRun { try confirmation.ask("remove member \(member) from the cluster") }
+    var brief = cluster
+    brief.timeout = .seconds(3)
+    let plan = try? await RestartPlan(member, on: dryRun ? cluster : brief)
     let _: Empty = try await cluster.change(
       Methods.ClusterService.removeMember,
       RemoveMemberRequest(
         member: member, validateOnly: dryRun, expectedConfigurationIndex: expect ?? 0))
     guard !dryRun else {
       Terminal.print("member \(member) would be removed")
-      let plan = try await RestartPlan(member, on: cluster)
+      guard let plan else { return Terminal.warn(["cannot read the work of the node's worker"]) }
+      for flow in plan.ownHost?.work.filter({ !$0.obstacle.isEmpty }) ?? [] {
+        Terminal.print("this still needs the host: \(HostText.line(flow, now: TimeText.now()))")
+      }
       guard !plan.running.isEmpty else { return }
       Terminal.print("this would interrupt the executions \(JobFolder.list(plan.running))")
       return Terminal.print("to let them finish, run 'clusterctl member drain \(plan.node.name)'")
     }
     let left = try await statusWithoutMember(on: cluster)
     Terminal.print("member \(member) removed" + (left.map { "   \(MemberText.voters($0))" } ?? ""))
+    guard let host = plan?.ownHost?.name else { return }
+    Terminal.printError(
+      "note: its host will be reported as away, unless you run 'clusterctl host forget \(host)'")
   }
 
   /// Waits until the cluster's status no longer lists the member, and returns that status. Returns

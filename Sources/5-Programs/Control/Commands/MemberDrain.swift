@@ -27,6 +27,14 @@ struct MemberDrain: ClusterCommand {
       try await RestartPlan.send(plan.cancellation, to: cluster)
       return printer.object(plan.node, name: name) { ["the drain of node \(name) is cancelled"] }
     }
+    let some: ListWorkersResponse = try await cluster.read(
+      Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 2))
+    if some.workers.count == 1, !plan.running.isEmpty {
+      Terminal.warn([
+        "node \(name) has the only worker, so new runs wait until its restart, and a schedule may skip "
+          + "runs meanwhile; choose a quiet time, or first start a worker on another host"
+      ])
+    }
     Interruption.observe()
     do { plan = try await wait(on: cluster) } catch var problem as Problem {
       let undone: Void? = try? await RestartPlan.send(
@@ -44,9 +52,12 @@ struct MemberDrain: ClusterCommand {
   private func wait(on cluster: Cluster) async throws -> RestartPlan {
     let start = TimeText.now()
     var (answered, shown) = (start, "the drain to begin")
+    var indexes: [UInt64] = []
     while !Interruption.hasCome {
       do {
-        let plan = try await RestartPlan(member, on: cluster)
+        var plan = try await RestartPlan(member, on: cluster)
+        indexes = indexes.suffix(5) + [plan.status.members.map(\.match).max() ?? 0]
+        if indexes.count > 5 { plan.earlierIndex = indexes[0] }
         switch plan.nextStep {
         case .safe: return plan
         case .write(let write): try await RestartPlan.send([write], to: cluster)
@@ -79,7 +90,7 @@ struct RestartPlan {
   static let note = "node restart"
   /// The labels of this pool say whose turn it is. Its version makes taking the turn atomic.
   static let pool = "carillon.restart"
-  /// How long a turn and a maintenance outlast the command, and when the command renews them.
+  /// How long a turn outlasts the command, and when the command renews it.
   static let (lease, renewal) = (TimeSpan.minutes(12), TimeSpan.minutes(2))
 
   var status: ClusterStatus
@@ -87,6 +98,10 @@ struct RestartPlan {
   var turn: Pool?
   var workers: [Worker] = []
   var host: Host?
+  /// The end of the log at least a second ago, or nil if the command has not watched for that long.
+  var earlierIndex: UInt64?
+  /// The node's host, unless that has other workers.
+  var ownHost: Host? { host?.workers == [node.name] ? host : nil }
   var running: [String] { workers.flatMap(\.leases).map(\.execution) }
 
   var nextStep: Step {
@@ -102,7 +117,8 @@ struct RestartPlan {
     let unhealthy = others.filter { !isHealthy($0, at: now) }.map(\.name)
     // Fewer than three voters can never spare one, so all the others must then be healthy.
     if node.voter, unhealthy.count > max(0, (Int(status.voters) - 3) / 2) {
-      return .wait("the recovery of \(JobFolder.list(unhealthy)), which the quorum needs")
+      let names = JobFolder.list(unhealthy)
+      return .wait("the recovery of \(names), which the quorum needs: see 'clusterctl doctor'")
     }
     if holder == nil || now - since > Self.renewal {
       return .write(setTurn([Label("node", node.name), Label("time", "\(now.microseconds)")]))
@@ -111,13 +127,15 @@ struct RestartPlan {
     guard let active = workers.first(where: { $0.drain == nil }) else {
       // The worker's drain takes over from the maintenance, because it ends with the restart.
       if let resumption { return .write(resumption) }
-      return running.isEmpty ? .safe : .wait("the executions \(JobFolder.list(running))")
+      guard running.isEmpty else { return .wait("the executions \(JobFolder.list(running))") }
+      let isKnown = earlierIndex != nil || others.allSatisfy { $0.lag == 0 }
+      return isKnown ? .safe : .wait("the other voters to confirm the latest entries")
     }
     // Only a maintenance lets flows finish, but it would also stop the host's other workers.
-    if let host, host.workers == [node.name], !host.drained {
-      let (end, until) = (host.maintenance?.untilTime ?? now, now + Self.lease)
-      if host.maintenance == nil || resumption != nil && until - end > Self.renewal {
-        let request = DrainHostRequest(host: host.name, note: Self.note, untilTime: until)
+    if let host = ownHost, !host.drained {
+      if host.maintenance == nil {
+        // A maintenance with an end would silence the failures of the host's jobs.
+        let request = DrainHostRequest(host: host.name, note: Self.note)
         return .write((Methods.HostService.drainHost, request))
       }
       // A restart does not disturb a flow that is blocked, for example by an approval.
@@ -152,11 +170,15 @@ struct RestartPlan {
     return (Methods.QueueService.updatePool, request)
   }
 
-  /// Whether a member has responded, and the leader has heard from it since it started.
+  /// Whether a member keeps up with the log and the time, and the leader has heard from it since it
+  /// started. The number of missing entries would say little, because a few large ones can take minutes.
   private func isHealthy(_ member: ClusterMember, at now: Instant) -> Bool {
     guard let uptime = member.uptime, member.up, !member.draining else { return false }
-    return member.impairment == .unspecified && member.disk != .critical && member.lag < 1_024
-      && member.snapshotPercent == 0
+    let isLate = status.warningDetails.contains {
+      $0.code == .clusterTimeAhead && $0.subjects.contains(member.name)
+    }
+    return member.impairment == .unspecified && member.disk != .critical && !isLate
+      && member.snapshotPercent == 0 && member.match >= earlierIndex ?? 0
       && (member.name == status.leader || member.seenTime ?? .epoch > now - uptime)
   }
 }
@@ -176,7 +198,10 @@ extension RestartPlan {
     let page: ListWorkersResponse = try await cluster.read(
       Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 1_000, filter: filter))
     // A separate worker can have the node's name, but the restart would not end its drain.
-    workers = page.workers.filter { $0.capacity == node.workers || node.uptime == nil }
+    workers = page.workers.filter { $0.creator == "node:\(node.name)" }
+    if workers.isEmpty {
+      workers = page.workers.filter { $0.capacity == node.workers || node.uptime == nil }
+    }
     guard let worker = workers.first, status.machineVersion >= 11 else { return }
     let label = worker.labels.first { $0.key == "host" }?.value ?? worker.host
     host = try await cluster.read(Methods.HostService.getHost, GetHostRequest(host: label)) as Host

@@ -35,11 +35,12 @@ package enum Interruption {
 
   /// Makes the first signal only set `hasCome`. A second signal terminates the program.
   package static func observe() {
-    for number in [SIGINT, SIGTERM] {
-      signal(number) { number in
+    for number in [SIGINT, SIGTERM, SIGHUP] {
+      let before = signal(number) { number in
         Interruption.wasSignalled.store(true, ordering: .sequentiallyConsistent)
         signal(number, SIG_DFL)
       }
+      if number == SIGHUP, address(of: before) == address(of: SIG_IGN) { signal(number, SIG_IGN) }
     }
   }
 

@@ -112,6 +112,11 @@ extension StateMachine {
     return true
   }
 
+  /// Returns whether `clusterctl member drain` has drained the worker or its host.
+  public func isDrainedForRestart(_ worker: SessionState) -> Bool {
+    [worker.drain.note, hosts.maintenance[worker.hostLabel]?.note].contains("node restart")
+  }
+
   /// Returns whether a job has too few hosts because an operator has drained a host or a worker.
   func waitsForDrain(_ job: Int32, in queue: Int32) -> Bool {
     guard version.follows(.drainsExcuseRuns) else { return false }
