@@ -114,7 +114,9 @@ extension StateMachine {
 
   /// Returns whether `clusterctl member drain` has drained the worker or its host.
   public func isDrainedForRestart(_ worker: SessionState) -> Bool {
-    [worker.drain.note, hosts.maintenance[worker.hostLabel]?.note].contains("node restart")
+    // The note is a fixed mark, because the command must also work with earlier releases.
+    let mark = "node restart"
+    return worker.drain.note == mark || hosts.maintenance[worker.hostLabel]?.note == mark
   }
 
   /// Returns whether a job has too few hosts because an operator has drained a host or a worker.
