@@ -212,7 +212,9 @@ struct Oracle {
     }
     let next = placed.configuration
     let last = replicaBox.read { $0.raft.configuration(at: placed.index.previous()).configuration }
-    guard next.voters.map(\.id) != last.voters.map(\.id), next.outgoing != last.voters else { return }
+    guard next.voters.map(\.id) != last.voters.map(\.id), next.outgoing != last.voters else {
+      return
+    }
     fail(
       """
       \(node.id) changed the voters from \(last.voters) to \(next.voters) in one step at \
