@@ -3,6 +3,9 @@ import Units
 
 /// The payloads of the newest entries, without a gap up to the end of the log.
 struct PayloadWindow: Sendable {
+  /// A leader's payloads have room for more commands, so a small one occupies many times its size.
+  static let maxCount = 8_192
+
   /// The index of the first payload, or of the next entry if the window is empty.
   private(set) var first: LogIndex
   private var payloads: Deque<Bytes> = []
@@ -29,10 +32,12 @@ struct PayloadWindow: Sendable {
     if payloads.isEmpty { first = min(first, index) }
   }
 
-  /// Drops the oldest payloads until at most `limit` bytes are left, but never a payload above
-  /// `index`.
+  /// Drops the oldest payloads until at most `limit` bytes and `maxCount` payloads are left, but
+  /// never a payload above `index`.
   mutating func evict(to limit: Int, upTo index: LogIndex) {
-    while bytes > limit, first <= index, let oldest = payloads.popFirst() {
+    while bytes > limit || payloads.count > Self.maxCount, first <= index,
+      let oldest = payloads.popFirst()
+    {
       bytes -= oldest.count
       first = first.next()
     }
