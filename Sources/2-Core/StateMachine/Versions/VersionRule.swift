@@ -408,7 +408,7 @@ public struct VersionRule: Sendable {
   public static let maskedAuditRecords = VersionRule(since: .v12)
   /// The scheduled runs that a drained host or worker holds up do not count as missed.
   public static let drainsExcuseRuns = VersionRule(since: .v12)
-  /// Of the late runs that are due together, the oldest no longer makes the others be skipped.
+  /// When several late runs are due together, the newest starts instead of the oldest.
   public static let newestLateRun = VersionRule(since: .v12)
   /// A cluster that is recovered from a data directory still owns its objects in the log buckets.
   public static let recoveryKeepsLogObjects = VersionRule(since: .v12)
