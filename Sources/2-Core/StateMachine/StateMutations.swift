@@ -76,6 +76,8 @@ package struct StateMutations: OptionSet, Sendable {
   package static let countsReleases = StateMutations(rawValue: 1 << 33)
   /// Every failure and recovery of an alternating job is announced.
   package static let announcesEveryFlap = StateMutations(rawValue: 1 << 34)
+  /// An acknowledgement lasts however much worse its incident gets.
+  package static let keepsAcknowledgements = StateMutations(rawValue: 1 << 35)
   /// A cleanup step is placed like an ordinary step, on any host that matches.
   package static let cleansUpAnywhere = StateMutations(rawValue: 1 << 40)
   /// A run begins although other runs hold its per-key limit or its pools.

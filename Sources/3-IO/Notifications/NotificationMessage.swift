@@ -15,6 +15,7 @@ public struct NotificationContent: Hashable, Sendable {
     case cluster
     case recovered
     case output
+    case summary
     case test
   }
 
@@ -44,7 +45,11 @@ public struct NotificationContent: Hashable, Sendable {
   public var time: Instant
   /// The job's time zone, or nil for UTC.
   public var zone: LocalZone?
+  /// The subject of a weekly summary, whose sections are the `notes`.
+  public var title = ""
   public var isReminder = false
+  /// Whether the cluster itself has missed the runs, whatever else is wrong.
+  public var isAfterClusterOutage = false
   /// The job's problem, which may say more than the kind does.
   public var reason = JobHealth.Reason.unspecified
   /// Whether the failure has paused one of the job's schedules.

@@ -25,6 +25,14 @@ public struct AlertHistory: Sendable {
   public var successes: [(time: Instant, job: String, host: String)] = []
   public var messages: [Message] = []
   public var heartbeats: [Instant] = []
+  /// When weekly summaries arrived. They are not among the `messages`.
+  public var summaries: [Instant] = []
+  /// When operators acknowledged the incident of a single job or consumer.
+  public var acknowledgedSubjects: [(time: Instant, subject: String)] = []
+  public var failures: [(time: Instant, job: String, output: String)] = []
+  /// The runs that lasted for hours.
+  public var longRuns: [(job: String, times: ClosedRange<Instant>)] = []
+  public var deadLetters: [(time: Instant, consumer: String)] = []
 
   /// The subject of a statement that messages cannot be delivered.
   public static let brokenChannel = "(channel)"
@@ -39,8 +47,7 @@ public struct AlertHistory: Sendable {
   /// Returns the first missing success of each job and host that was neither excused nor reported,
   /// although the heartbeat continued.
   public func unreportedMisses(until end: Instant) -> [String] {
-    let gaps = zip([.epoch] + heartbeats, heartbeats + [end])
-      .filter { $1 - $0 > Self.maxHeartbeatGap }.map { $0...$1 }
+    let gaps = heartbeatGaps(until: end)
     var found: [String] = []
     for schedule in schedules {
       for host in schedule.hosts {
@@ -61,6 +68,61 @@ public struct AlertHistory: Sendable {
       }
     }
     return found
+  }
+
+  private func heartbeatGaps(until end: Instant) -> [ClosedRange<Instant>] {
+    zip([.epoch] + heartbeats, heartbeats + [end]).filter { $1 - $0 > Self.maxHeartbeatGap }.map {
+      $0...$1
+    }
+  }
+
+  /// When a failure printed something else than the job's previous run, which had failed too.
+  private var changedOutputs: [(time: Instant, subject: String)] {
+    Dictionary(grouping: failures, by: \.job).values.flatMap { runs in
+      zip(runs, runs.dropFirst()).filter { $0.output != $1.output }.map { ($1.time, $1.job) }
+    }
+  }
+
+  /// Returns what was worse than its readers knew and was not reported, whatever they had acknowledged.
+  public func unreportedWorsening(until end: Instant) -> [String] {
+    var owed: [(what: String, subject: String, from: Instant, due: Instant)] = []
+    owed += changedOutputs.map { ("new output", $0.subject, $0.time, $0.time + Self.day) }
+    owed += deadLetters.map { ("a dead letter", $0.consumer, $0.time, $0.time + Self.day) }
+    for (job, times) in longRuns {
+      let start = times.lowerBound
+      var limits = [(start, start + Self.day)]
+      for (time, subject) in acknowledgedSubjects where subject == job && times.contains(time) {
+        // The reader may have seen an earlier run of the same incident, which lasted up to a day.
+        limits.append((time + .microseconds(1), time + max(time - start, Self.day)))
+      }
+      owed += limits.filter { $1 + Self.grace < times.upperBound }.map {
+        ("a longer delay", job, $0, $1)
+      }
+    }
+    let gaps = heartbeatGaps(until: end)
+    return owed.compactMap { what, subject, from, due in
+      let silenced = silences.filter { $0.times.overlaps(from...due + Self.grace) }
+      let times = from...silenced.map(\.times.upperBound).reduce(due, max) + Self.grace
+      let isReported = messages.contains { message in
+        times.contains(message.time) && message.items.contains { $0.subject == subject }
+      }
+      return isReported || times.upperBound >= end || gaps.contains(where: times.overlaps)
+        ? nil : "hidden: \(what) of \(subject) at \(from)"
+    }
+  }
+
+  /// A summary arrives every week, and late only if the heartbeat has stopped or mail was broken.
+  public func irregularSummaries(from start: Instant, until end: Instant, mayBeLate: Bool)
+    -> [String]
+  {
+    let weeks = Int((end - start).microseconds / (Self.day * 7).microseconds) + 1
+    let times = [start] + summaries + [end]
+    let longest = zip(times, times.dropFirst()).map { $1 - $0 }.max() ?? .zero
+    if summaries.count > weeks {
+      return ["too many: \(summaries.count) summaries in \(weeks) weeks"]
+    }
+    return longest > Self.day * (mayBeLate ? 21 : 7) + Self.grace
+      ? ["no summary for \(longest)"] : []
   }
 
   /// Returns when an alert about a scheduled run becomes due, or nil if the run is excused.
@@ -134,8 +196,8 @@ public struct AlertHistory: Sendable {
     }.sorted()
   }
 
-  /// A cancellation or the end of a silence allows one more message, and another fault with the same
-  /// incident three. An all-clear may use a message that the first day has left over.
+  /// A cancellation, an acknowledgement or the end of a silence allows one more message, and another fault
+  /// with the same incident three. An all-clear may use a message that the first day has left over.
   private func firstExcess(in thread: [Message], recurrences: [Instant]) -> Instant? {
     var (first, previous, spare) = (Instant.epoch, Instant.epoch, 0)
     var counts: [Int64: Int] = [:]
@@ -147,6 +209,9 @@ public struct AlertHistory: Sendable {
         let ends = silences.filter { subjects.contains($0.subject) }.map(\.times.upperBound)
         func isRecent(_ time: Instant) -> Bool { previous < time && time <= message.time }
         spare += (cancellations + ends).count(where: isRecent)
+        spare += acknowledgedSubjects.count {
+          subjects.contains($0.subject) && previous <= $0.time && $0.time < message.time
+        }
         spare += 3 * recurrences.count(where: isRecent)
       }
       previous = message.time

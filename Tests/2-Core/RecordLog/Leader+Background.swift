@@ -127,6 +127,12 @@ extension Leader {
 
   /// Tries each message that is due. All tries fail if there is an error.
   mutating func notify(only: String? = nil, error: String? = nil, isRejected: Bool = false) {
+    // The second command is void.
+    if let command = machine.decideAlerts(
+      cluster: "c1", readingLogWith: { _ in ListLogsResponse() })
+    {
+      apply([command, command])
+    }
     for recipient in machine.dueRecipients(at: clock) where only ?? recipient == recipient {
       if let seal = machine.planMessage(for: recipient) { propose(.sealNotices, seal.encoded()) }
       guard let message = machine.outgoingNotifications(for: recipient) else { continue }

@@ -49,6 +49,20 @@ import Units
   private let down = ClusterFinding(check: "member", subject: "n2", isSevere: true)
   private let expiring = ClusterFinding(check: "certificate", subject: "n2")
 
+  @Test func newLeadersDoNotPostponeTheEndOfAFinding() {
+    var site = Site()
+    site.see([down], rounds: 12)
+    // The problem is gone for a moment, which must not count later.
+    site.see([], rounds: 1)
+    site.see([down], rounds: 5)
+    for round in 0..<3 {
+      #expect(site.open == [down.key], "\(round)")
+      site.monitor = ClusterMonitor()
+      site.see([], rounds: 1)
+    }
+    #expect(site.open == [])
+  }
+
   @Test func restartsAndNoiseAreNotReported() {
     var site = Site()
     let clock = ClusterFinding(check: "clock", subject: "n3")
@@ -57,7 +71,7 @@ import Units
       #expect(site.see([], rounds: 1) == 0)
     }
     #expect(site.see([down], rounds: 12) == 1)
-    #expect(site.see([], rounds: 1) == 0)
+    #expect(site.see([], rounds: 1) == 1 && site.open == [down.key])
     #expect(site.see([], rounds: 3) == 1)
     #expect(site.node.listedNotifications().map(\.kind) == [.cluster, .recovered])
   }
@@ -197,7 +211,8 @@ import Units
     site.node.runOnce("b", succeeds: false)
     if recipients[0] == "typo@b" { try site.send(to: "typo@b", error: "refused") }
     site.see([], rounds: 3)
-    #expect(passedOn().isEmpty)
+    // A name without a domain is not trusted to reach anybody.
+    #expect(passedOn().isEmpty == recipients[0].contains("@"))
     site.see([], rounds: 4)
     try site.node.continueReloaded()
     site.node.runOnce("b", succeeds: true)

@@ -1,5 +1,6 @@
 import Messages
 import Scheduler
+import Testing
 import Units
 
 @testable import StateMachine
@@ -33,9 +34,18 @@ struct Inbox {
   }
 
   @discardableResult
-  mutating func fail(_ error: String = "no", exitCode: Int32 = 1) -> [NotifyPolicy.Kind] {
+  mutating func fail(_ error: String = "no", exitCode: Int32 = 1, printing lines: [String] = [])
+    -> [NotifyPolicy.Kind]
+  {
     _ = node.enqueue("a")
     for grant in node.startAll() {
+      let chunk = LogChunk(
+        execution: grant.execution.text, attempt: 1,
+        data: LogLines(lines: lines.map { LogLine(text: $0) }).encoded(), uncompressedBytes: 1,
+        token: grant.token.rawValue)
+      if !lines.isEmpty {
+        node.send(.appendLogs, AppendLogsRequest(chunk: chunk), session: grant.session)
+      }
       var report = Fail(
         execution: grant.execution.text, token: grant.token.rawValue, error: error, outcome: .failed
       )
@@ -68,7 +78,22 @@ struct Inbox {
     var output = ApplyOutput()
     node.tick(after: .seconds(1))
     body(&node.machine, &output)
+    node.tick(after: .milliseconds(1))
     return wait()
+  }
+
+  mutating func acknowledge(_ incident: String = "job/a") {
+    #expect(
+      node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: incident)).isSuccess)
+  }
+
+  func isAcknowledged(_ incident: String = "job/a") -> Bool {
+    node.machine.openIncident(incident)?.acknowledgement != nil
+  }
+
+  mutating func configure(_ settings: NoticeSettings, _ mask: String...) {
+    let request = UpdateNoticeSettingsRequest(settings: settings, updateMask: mask)
+    #expect(node.send(.updateNoticeSettings, request).isSuccess)
   }
 
   mutating func silence(job: String = "", host: String = "") {

@@ -35,8 +35,8 @@ import Units
       _ = inbox.node.startAll()
       inbox.wait(.seconds(30))
     }
-    #expect(inbox.node.alerts.starts(with: ["late", "slow", "failing"]))
-    #expect(inbox.received.compactMap(\.notifications.last?.kind) == [.didNotStart, .ranTooLong])
+    #expect(inbox.node.alerts.starts(with: ["slow", "late", "failing"]))
+    #expect(inbox.received.compactMap(\.notifications.last?.kind) == [.ranTooLong, .didNotStart])
     // The last hung run must end before another one can fail.
     for _ in 0..<15 { inbox.node.tick(after: .minutes(1)) }
     #expect(inbox.wait().isEmpty)
@@ -209,6 +209,7 @@ import Units
     try inbox.node.continueReloaded()
     _ = inbox.node.enqueue("a")
     try inbox.node.runRound(failing: spreads ? ["h1", "h2"] : ["h1"])
+    #expect(inbox.wait() == (spreads ? [.failed] : []) && inbox.isAcknowledged() == !spreads)
     #expect(inbox.wait(.hours(25)) == (spreads ? [.failed] : []))
   }
 
@@ -312,7 +313,8 @@ import Units
     let request = AcknowledgeIncidentRequest(incident: "hosts/db1")
     inbox.node.send(.acknowledgeIncident, request)
     _ = inbox.node.session("db1")
-    #expect(inbox.wait(.hours(25)) == [.didNotStart])
+    #expect(inbox.wait(.minutes(10)) == [] && inbox.isAcknowledged("hosts/db1"))
+    #expect(inbox.wait(.hours(2)) == [.didNotStart])
     inbox.node.send(.acknowledgeIncident, request)
     #expect(inbox.wait(.hours(25)) == [])
   }

@@ -69,8 +69,8 @@ import Units
   @Test func laterChangeOfTheExitCodeIsAnnouncedWithinADay() {
     var inbox = Inbox { $0.once = true }
     #expect(inbox.fail(exitCode: 1) + inbox.fail(exitCode: 2) == [.failed, .failed])
-    inbox.node.send(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: "job/a"))
     #expect(inbox.fail(exitCode: 3) == [])
+    inbox.acknowledge()
     #expect(inbox.wait(.hours(24)) == [.failed])
     #expect(inbox.last?.exitCode == 3)
   }

@@ -76,7 +76,7 @@ import Units
     }
     node.tick(after: .hours(Int64(after.hours)))
     node.machine.raise(ClusterFinding(check: check, subject: "", isSevere: true), &output)
-    node.idle(for: .minutes(2))
+    node.tick(after: .minutes(2))
     let sealed = node.sealMessage(for: "all")
     let warning = try #require(sealed)
     node.settleMessage(warning, error: "timeout")

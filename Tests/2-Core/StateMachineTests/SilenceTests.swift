@@ -100,6 +100,7 @@ import Units
     let finding = ClusterFinding(
       check: "hosts", subject: "db1", isSevere: false, message: "away", nextStep: "")
     node.machine.raise(finding, &node.output)
+    node.tick(after: .seconds(1))
     if isForgotten { node.forget("db1") }
     node.idle(for: .hours(2))
     #expect(node.listedNotifications().count == (isForgotten ? 0 : 1))

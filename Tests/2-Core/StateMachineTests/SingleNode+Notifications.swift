@@ -36,6 +36,10 @@ extension SingleNode {
     send(.createNoticeChannel, CreateNoticeChannelRequest(channel: channel))
   }
 
+  func alertDecisions() -> Command? {
+    machine.decideAlerts(cluster: "c1") { query(.listLogs, $0).message(ListLogsResponse.self) }
+  }
+
   mutating func startAll() -> [Grant] { dispatch(machine.allSessions.map(\.id), credits: 1_000) }
 
   mutating func runOnce(_ job: String = "a", succeeds: Bool) {

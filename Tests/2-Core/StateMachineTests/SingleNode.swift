@@ -45,6 +45,8 @@ struct SingleNode {
   var term = Term(1)
   /// Every entry, to apply it to another machine.
   var log: [Bytes] = []
+  /// Whether the leader's decisions about alerts follow each entry at once.
+  var decidesAlerts = true
   private var generator: SeededGenerator
 
   /// - Parameter version: the machine version that applies from the first entry on.
@@ -65,7 +67,14 @@ struct SingleNode {
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
     batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
-    return apply(entry: batch.bytes)
+    let outcomes = apply(entry: batch.bytes)
+    if decidesAlerts, machine.time == clock, machine.undecidedAlerts > 0 {
+      let own = output
+      decidesAlerts = false
+      while let command = alertDecisions() { apply([command], after: .microseconds(1)) }
+      (output, decidesAlerts) = (own, true)
+    }
+    return outcomes
   }
 
   @discardableResult

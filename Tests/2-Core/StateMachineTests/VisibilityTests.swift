@@ -89,7 +89,7 @@ import Units
       .storedEvents, .knownKeys,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
       .listTokens, .listBindings, .getIssuer, .listIssuers,
-      .listAudit, .unmaskedAudit, .logSurvey, .listFreezes, .barrier:
+      .listAudit, .unmaskedAudit, .logSurvey, .listFreezes, .barrier, .weeklySummary:
       []
     }
   }

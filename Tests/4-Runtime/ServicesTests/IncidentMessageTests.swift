@@ -73,6 +73,10 @@ struct IncidentMessageTests {
         "9 notifications: outage of host db1 (8 jobs affected); sync failed"
       ),
       ([finding(.cluster)], "Cluster warning: certificate problem on n1: expires in 12 days"),
+      (
+        ["n1", "n2", "n3"].map { finding(.cluster, "certificate/\($0)") },
+        "Cluster warning: certificate problem on n1 (also n2, n3): expires in 12 days"
+      ),
       ([finding(.recovered)], "Resolved: certificate problem on n1"),
       (
         [finding(.recovered, "disk/n2"), finding(.cluster, "backup")],
@@ -115,6 +119,35 @@ struct IncidentMessageTests {
         "trigger carillon-cluster/certificate/n1", "resolve carillon-cluster/certificate/n1",
         "trigger carillon-cluster/disk/n1", "trigger carillon/a", "resolve carillon/a",
       ])
+  }
+
+  @Test func clustersDoNotShareAPagersKeys() throws {
+    var notifications = [finding(.cluster), notification(.failed, "a", in: "job/a")]
+    for index in notifications.indices { notifications[index].incident?.cluster = "c1" }
+    #expect(
+      try notifications.map { try fill("{{key}}", message([$0])) }
+        == ["carillon-cluster-c1/certificate/n1", "carillon-c1/a"])
+  }
+
+  @Test func everyFormShowsNewOutputAndASummary() throws {
+    var failure = notification(.failed, "a", in: "job/a")
+    failure.incident?.newOutput = "the array has FAILED"
+    var summary = JobNotice(kind: .summary)
+    summary.summary = "Weekly summary: all\n\nFailed runs:\n- the array has FAILED"
+    for stored in [failure, summary] {
+      #expect(try allForms(message([stored])).allSatisfy { $0.contains("the array has FAILED") })
+      #expect(
+        try !allForms(message([stored], isShortened: true)).contains { $0.contains("FAILED") })
+    }
+    #expect(message([summary]).mailSubject == "[carillon] Weekly summary: all")
+  }
+
+  @Test func subjectDoesNotBlameOnlyTheHostForRunsThatTheClusterMissed() {
+    var missed = outage(.didNotStart, jobs: 1, affected: 1)
+    missed[0].health = JobHealth(state: .overdue, reason: .runsSkipped, detail: "MISSED")
+    #expect(
+      message(missed).headline == "j1 missed scheduled runs (outage of the cluster and of host db1)"
+    )
   }
 
   @Test func aFindingGivesAdviceOnlyWhileItIsOpen() throws {

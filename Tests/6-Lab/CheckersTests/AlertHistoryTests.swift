@@ -31,6 +31,26 @@ import Units
     #expect(!holds(until: 300))
   }
 
+  @Test(arguments: ["output", "dead letter", "delay"])
+  mutating func whatIsWorseNeedsAMessageDespiteAnAcknowledgement(worse: String) {
+    send(at: 3)
+    history.acknowledgedSubjects = [(at(4), "backup")]
+    history.failures = [(at(2), "backup", "a"), (at(10), "backup", worse == "output" ? "b" : "a")]
+    if worse == "dead letter" { history.deadLetters = [(at(10), "backup")] }
+    if worse == "delay" { history.longRuns = [("backup", at(2)...at(100))] }
+    #expect(history.unreportedWorsening(until: at(20)).isEmpty)
+    #expect(history.unreportedWorsening(until: at(100)).count == 1)
+    send(at: 30)
+    #expect(history.unreportedWorsening(until: at(100)).isEmpty)
+  }
+
+  @Test(arguments: [([Int64(0), 168], true), ([0], false), ([0, 1, 168], false)])
+  mutating func summariesAreWeekly(hours: [Int64], isRight: Bool) {
+    history.summaries = hours.map(at)
+    #expect(
+      history.irregularSummaries(from: at(0), until: at(300), mayBeLate: false).isEmpty == isRight)
+  }
+
   @Test mutating func openStopExcusesOnlyAWeek() {
     history.stops = [(["backup"], at(0)...at(300), false)]
     #expect(holds(until: 300))

@@ -6,7 +6,7 @@ import Testing
 
 /// Short parts of the simulated year. `tools/simulate year` runs whole years.
 @Suite struct YearTests {
-  @Test(arguments: Sample.oneIn(11, of: YearOptions.Fault.allCases))
+  @Test(arguments: Sample.oneIn(9, of: YearOptions.Fault.allCases))
   func faultIsReportedWithFewMessages(_ fault: YearOptions.Fault) {
     var options = YearOptions()
     (options.faults, options.days) = (
@@ -30,12 +30,14 @@ import Testing
   @Test(arguments: [
     (YearOptions.Safeguard.watchdog, YearOptions.Fault.skippedRuns, "unreported"),
     (.heartbeatRule, .brokenChannels, "unreported"), (.damping, .flapping, "too many"),
+    (.acknowledgementRule, .worsening, "hidden"),
+    (.acknowledgementRule, .slowThenHanging, "hidden"),
   ])
   func checkerNoticesAMissingSafeguard(
     safeguard: YearOptions.Safeguard, fault: YearOptions.Fault, violation: String
   ) {
     var options = YearOptions()
-    (options.faults, options.without, options.days) = ([fault], [safeguard], 4)
+    (options.faults, options.without, options.days) = ([fault], [safeguard], 5)
     let found = Year(seed: 0, options: options).run()
     #expect(found.first?.hasPrefix(violation) == true, "\(found)")
   }

@@ -58,6 +58,7 @@ SETTINGS = {
     "heartbeat_url_secret": Shown("s"),
     "heartbeat_interval": Shown("5s"),
     "operators": Guards(["not a recipient"]),
+    "weekly_summary": Shown(True),
 }
 CHANNEL = (
     {
@@ -76,11 +77,13 @@ CHANNEL = (
     }
     | values("format", Shown(), "JSON SLACK")
     | values("on", Shown(given={"modules": ["m"]}), KINDS + " CLUSTER")
+    | {"on=SUMMARY": Guards()}
 )
 TROUBLES = "StateMachineTests/TroubleTests.swift:"
 NOTIFY = {
     "after_failures": Shown(3),
     "on=CLUSTER": Guards(),
+    "on=SUMMARY": Guards(),
     "once": Shown(True),
     "to": Acts(["no-channel"]),
     "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),

@@ -3124,8 +3124,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 2, 8, 0},
   {11, 0, 2, 8, 0},
   {11, 0, 0, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -3200,6 +3200,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 139, 4, 0, 0},
   {11, 433, 4, 0, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3210,6 +3211,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 0, 1, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 430, 4, 0, 0},
   {9, 0, 0, 0, 0},
@@ -6579,8 +6584,8 @@ const char *const carillon_field_names[] = {
   "heartbeat_error",
   "heartbeat_withheld_reason",
   "operators",
-  NULL,
-  NULL,
+  "weekly_summary",
+  "summary_time",
   NULL,
   NULL,
   NULL,
@@ -6655,6 +6660,7 @@ const char *const carillon_field_names[] = {
   "shortened",
   "changes",
   "incident",
+  "summary",
   NULL,
   "id",
   "start_time",
@@ -6665,6 +6671,10 @@ const char *const carillon_field_names[] = {
   "severe",
   "after_silence",
   "paused_schedule",
+  "new_output",
+  "ended_acknowledgement",
+  "threatened_jobs",
+  "cluster",
   NULL,
   "settings",
   "update_mask",
@@ -7342,56 +7352,56 @@ const carillon_message_rule carillon_message_rules[] = {
   {3078, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
   {3081, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
   {3088, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3095, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3095, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
   {3136, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3167, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3198, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3208, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3208, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3213, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3216, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3218, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3221, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3224, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3229, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3233, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3239, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3242, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3245, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3247, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3249, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3251, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3265, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3285, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3293, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3297, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3300, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3308, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3310, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3331, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3334, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3336, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3341, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3344, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3349, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3353, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3355, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3357, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3361, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3365, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3370, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3373, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3377, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3382, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3384, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3388, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3435, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3441, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3446, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3449, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {3167, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3199, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3213, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3213, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3218, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3221, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3223, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3226, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3229, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3234, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3238, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3244, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3247, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3250, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3252, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3254, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3256, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3270, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3290, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3295, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3298, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3302, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3305, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3310, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3313, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3315, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3336, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3339, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3341, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3346, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3349, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3354, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3358, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3360, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3362, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3366, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3370, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3375, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3378, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3382, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3387, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3389, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3393, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3440, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3446, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3446, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3451, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3454, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7547,6 +7557,7 @@ const uint16_t carillon_value_rules[] = {
   10,
   10,
   11,
+  12,
   0,
   65535,
   65535,
@@ -8023,6 +8034,7 @@ const char *const carillon_value_names[] = {
   "OUTPUT",
   "WORKER_LOST",
   "CLUSTER",
+  "SUMMARY",
   "STATE_UNSPECIFIED",
   "HEALTHY",
   "FAILING",
@@ -8354,56 +8366,56 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {128, 7}, /* carillon.v1.Deduplication.Conflict */
   {135, 4}, /* carillon.v1.Target.Mode */
   {139, 3}, /* carillon.v1.Isolation.Mode */
-  {142, 10}, /* carillon.v1.NotifyPolicy.Kind */
-  {152, 6}, /* carillon.v1.JobHealth.State */
-  {158, 22}, /* carillon.v1.JobHealth.Reason */
-  {180, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {183, 11}, /* carillon.v1.Operation.Kind */
-  {194, 6}, /* carillon.v1.Operation.State */
-  {200, 10}, /* carillon.v1.Execution.State */
-  {210, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {214, 11}, /* carillon.v1.Execution.Origin */
-  {225, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {229, 21}, /* carillon.v1.Waiting.Reason */
-  {250, 5}, /* carillon.v1.Waiting.Subject */
-  {255, 9}, /* carillon.v1.Attempt.Outcome */
-  {264, 5}, /* carillon.v1.ApprovalState.Decision */
-  {269, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {276, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {296, 4}, /* carillon.v1.LogLine.Stream */
-  {300, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {306, 7}, /* carillon.v1.Schedule.Overlap */
-  {313, 4}, /* carillon.v1.Schedule.CatchUp */
-  {317, 8}, /* carillon.v1.Interval.Unit */
-  {325, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {329, 12}, /* carillon.v1.Skip.Reason */
-  {341, 5}, /* carillon.v1.Hold.Scope */
-  {346, 3}, /* carillon.v1.LogChunk.Compression */
-  {349, 3}, /* carillon.v1.CrashReport.Evidence */
-  {352, 6}, /* carillon.v1.Worker.State */
-  {358, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {363, 8}, /* carillon.v1.ClusterMember.Role */
-  {371, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {375, 4}, /* carillon.v1.ClusterMember.Transport */
-  {379, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {385, 6}, /* carillon.v1.CertificateTerm.Use */
-  {391, 10}, /* carillon.v1.Alert.Kind */
-  {401, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {405, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {409, 4}, /* carillon.v1.Consumer.Mode */
-  {413, 3}, /* carillon.v1.Host.State */
-  {416, 6}, /* carillon.v1.Host.AwayReason */
-  {422, 3}, /* carillon.v1.Job.CleanupScope */
-  {425, 4}, /* carillon.v1.FlowStep.When */
-  {429, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {432, 8}, /* carillon.v1.JobRevision.Cause */
-  {440, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {444, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {449, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {453, 3}, /* carillon.v1.Module.State */
-  {456, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {463, 3}, /* carillon.v1.NoticeChannel.Format */
-  {466, 7}, /* carillon.v1.JobNotice.State */
+  {142, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {153, 6}, /* carillon.v1.JobHealth.State */
+  {159, 22}, /* carillon.v1.JobHealth.Reason */
+  {181, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {184, 11}, /* carillon.v1.Operation.Kind */
+  {195, 6}, /* carillon.v1.Operation.State */
+  {201, 10}, /* carillon.v1.Execution.State */
+  {211, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {215, 11}, /* carillon.v1.Execution.Origin */
+  {226, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {230, 21}, /* carillon.v1.Waiting.Reason */
+  {251, 5}, /* carillon.v1.Waiting.Subject */
+  {256, 9}, /* carillon.v1.Attempt.Outcome */
+  {265, 5}, /* carillon.v1.ApprovalState.Decision */
+  {270, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {277, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {297, 4}, /* carillon.v1.LogLine.Stream */
+  {301, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {307, 7}, /* carillon.v1.Schedule.Overlap */
+  {314, 4}, /* carillon.v1.Schedule.CatchUp */
+  {318, 8}, /* carillon.v1.Interval.Unit */
+  {326, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {330, 12}, /* carillon.v1.Skip.Reason */
+  {342, 5}, /* carillon.v1.Hold.Scope */
+  {347, 3}, /* carillon.v1.LogChunk.Compression */
+  {350, 3}, /* carillon.v1.CrashReport.Evidence */
+  {353, 6}, /* carillon.v1.Worker.State */
+  {359, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {364, 8}, /* carillon.v1.ClusterMember.Role */
+  {372, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {376, 4}, /* carillon.v1.ClusterMember.Transport */
+  {380, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {386, 6}, /* carillon.v1.CertificateTerm.Use */
+  {392, 10}, /* carillon.v1.Alert.Kind */
+  {402, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {406, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {410, 4}, /* carillon.v1.Consumer.Mode */
+  {414, 3}, /* carillon.v1.Host.State */
+  {417, 6}, /* carillon.v1.Host.AwayReason */
+  {423, 3}, /* carillon.v1.Job.CleanupScope */
+  {426, 4}, /* carillon.v1.FlowStep.When */
+  {430, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {433, 8}, /* carillon.v1.JobRevision.Cause */
+  {441, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {445, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {450, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {454, 3}, /* carillon.v1.Module.State */
+  {457, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {464, 3}, /* carillon.v1.NoticeChannel.Format */
+  {467, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8460,31 +8472,31 @@ const char *const carillon_field_deprecations[] = {
   [2976] = "Use `Job.isolation`.",
   [2981] = "Use `Job.labels`.",
   [2989] = "Use `Job.description`.",
-  [3395] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3396] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3397] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3398] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3412] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3417] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3418] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3419] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3421] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3422] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3423] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3424] = "Use `retention`.",
-  [3425] = "Use `retention`.",
-  [3429] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3452] = NULL,
+  [3400] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3401] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3402] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3403] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3417] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3422] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3423] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3424] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3426] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3427] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3428] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3429] = "Use `retention`.",
+  [3430] = "Use `retention`.",
+  [3434] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3457] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [191] = "Retention runs continuously, and is not an operation.",
-  [192] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [193] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [222] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [348] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [356] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [357] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [368] = "A node that is not a member is not listed.",
-  [473] = NULL,
+  [192] = "Retention runs continuously, and is not an operation.",
+  [193] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [194] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [223] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [349] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [357] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [358] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [369] = "A node that is not a member is not listed.",
+  [474] = NULL,
 };

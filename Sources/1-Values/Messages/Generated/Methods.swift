@@ -1400,8 +1400,8 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListIncidentsRequest", response: "carillon.v1.ListIncidentsResponse", routes: [HTTPRoute(.get, "/api/v1/incidents", body: "")],
       since: nil, requestRules: MessageRules(450), responseRules: MessageRules(451))
-    /// Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident
-    /// are still announced. The incident of a host or of the cluster requires the role everywhere.
+    /// Acknowledges an open incident, which stops its reminders until it gets worse. The end of the incident
+    /// is still announced. The incident of a host or of the cluster requires the role everywhere.
     public static let acknowledgeIncident = Method(
       path: "/carillon.v1.NoticeService/AcknowledgeIncident", role: .operator,
       isClientStreaming: false, isServerStreaming: false,

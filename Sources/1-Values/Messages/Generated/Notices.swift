@@ -60,8 +60,13 @@ public struct NoticeSettings: WireMessage {
   /// At most 16 email addresses and channels that are notified of the cluster's own problems, and of the
   /// alerts of jobs that have no recipients. The default is the channels that have `all_jobs`.
   public var operators: [String] = []
+  /// If true, the operators get a summary of the runs, incidents, silences, stops and expiry dates, at once
+  /// and then every seven days. Channels that get separate messages, such as pagers, are left out.
+  public var weeklySummary: Bool = false
+  /// Output only. When the last weekly summary was due.
+  public var summaryTime: Instant?
 
-  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, deletedChannels: [String] = [], heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "", heartbeatWithheldReason: String = "", operators: [String] = []) {
+  public init(version: UInt64 = 0, smtpUrl: String = "", sender: String = "", smtpUser: String = "", smtpPasswordSecret: String = "", allowedHosts: [String] = [], consoleUrl: String = "", digestWindow: TimeSpan? = nil, allowPlaintext: Bool = false, trustedCertificates: String = "", proxy: String = "", timeout: TimeSpan? = nil, mailDomain: String = "", heartbeatUrl: String = "", heartbeatUrlSecret: String = "", heartbeatInterval: TimeSpan? = nil, deletedChannels: [String] = [], heartbeatSuccessTime: Instant? = nil, heartbeatError: String = "", heartbeatWithheldReason: String = "", operators: [String] = [], weeklySummary: Bool = false, summaryTime: Instant? = nil) {
     self.version = version
     self.smtpUrl = smtpUrl
     self.sender = sender
@@ -83,6 +88,8 @@ public struct NoticeSettings: WireMessage {
     self.heartbeatError = heartbeatError
     self.heartbeatWithheldReason = heartbeatWithheldReason
     self.operators = operators
+    self.weeklySummary = weeklySummary
+    self.summaryTime = summaryTime
   }
 
   public init() {}
@@ -341,14 +348,16 @@ public struct JobNotice: WireMessage {
     set { changesBox = newValue.map { Box($0) } }
   }
   private var changesBox: Box<ExecutionChanges>?
-  /// The incident that the notification belongs to. It is absent for APPROVAL_WANTED and OUTPUT.
+  /// The incident that the notification belongs to. It is absent for APPROVAL_WANTED, OUTPUT and SUMMARY.
   public var incident: NoticeIncident? {
     get { incidentBox?.value }
     set { incidentBox = newValue.map { Box($0) } }
   }
   private var incidentBox: Box<NoticeIncident>?
+  /// The text of a SUMMARY. Its first line is the subject.
+  public var summary: String = ""
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false, changes: ExecutionChanges? = nil, incident: NoticeIncident? = nil) {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: TimeSpan? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "", shortened: Bool = false, changes: ExecutionChanges? = nil, incident: NoticeIncident? = nil, summary: String = "") {
     self.id = id
     self.kind = kind
     self.job = job
@@ -374,6 +383,7 @@ public struct JobNotice: WireMessage {
     self.endTime = endTime
     self.jobId = jobId
     self.shortened = shortened
+    self.summary = summary
     self.healthBox = health.map { Box($0) }
     self.changesBox = changes.map { Box($0) }
     self.incidentBox = incident.map { Box($0) }
@@ -405,8 +415,19 @@ public struct NoticeIncident: WireMessage {
   public var afterSilence: Bool = false
   /// For FAILED, the name of a schedule of the job that is paused because of a failure.
   public var pausedSchedule: String = ""
+  /// For FAILED, some lines of output that the incident's earlier failures did not have.
+  public var newOutput: String = ""
+  /// Whether the notification reports something worse than what was acknowledged, and so has ended the
+  /// acknowledgement.
+  public var endedAcknowledgement: Bool = false
+  /// In the first notification about an absent host, up to 20 of the recipient's other scheduled jobs that
+  /// cannot run without that host.
+  public var threatenedJobs: [String] = []
+  /// The ID of the cluster, which is part of a pager's key. It is empty for a problem that began before
+  /// release 0.6.0.
+  public var cluster: String = ""
 
-  public init(id: String = "", startTime: Instant? = nil, jobCount: UInt32 = 0, flapping: Bool = false, finding: String = "", nextStep: String = "", severe: Bool = false, afterSilence: Bool = false, pausedSchedule: String = "") {
+  public init(id: String = "", startTime: Instant? = nil, jobCount: UInt32 = 0, flapping: Bool = false, finding: String = "", nextStep: String = "", severe: Bool = false, afterSilence: Bool = false, pausedSchedule: String = "", newOutput: String = "", endedAcknowledgement: Bool = false, threatenedJobs: [String] = [], cluster: String = "") {
     self.id = id
     self.startTime = startTime
     self.jobCount = jobCount
@@ -416,6 +437,10 @@ public struct NoticeIncident: WireMessage {
     self.severe = severe
     self.afterSilence = afterSilence
     self.pausedSchedule = pausedSchedule
+    self.newOutput = newOutput
+    self.endedAcknowledgement = endedAcknowledgement
+    self.threatenedJobs = threatenedJobs
+    self.cluster = cluster
   }
 
   public init() {}
@@ -862,6 +887,8 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_operators > 0 {
       self.operators = try unsafe Reading.texts(c.pointee.n_operators, c.pointee.operators, "operators")
     }
+    self.weeklySummary = unsafe c.pointee.weekly_summary != 0
+    if unsafe c.pointee.summary_time != nil { self.summaryTime = try unsafe Reading.instant(c.pointee.summary_time, "summary_time") }
   }
 
   @inline(never)
@@ -929,6 +956,10 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_operators = operators.count
       unsafe c.pointee.operators = Writing.all(operators)
     }
+    unsafe c.pointee.weekly_summary = weeklySummary ? 1 : 0
+    if let summaryTime {
+      unsafe c.pointee.summary_time = Writing.instant(summaryTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -954,6 +985,8 @@ extension NoticeSettings: @unsafe ProtobufCBacked {
     writer.field("heartbeatError", heartbeatError)
     writer.field("heartbeatWithheldReason", heartbeatWithheldReason)
     writer.field("operators", operators)
+    writer.field("weeklySummary", weeklySummary)
+    writer.field("summaryTime", summaryTime)
     writer.endObject()
   }
 }
@@ -1173,6 +1206,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
     if unsafe c.pointee.incident != nil {
       self.incident = try unsafe Reading.message(c.pointee.incident, "incident")
     }
+    if unsafe c.pointee.summary.len > 0 { self.summary = try unsafe Reading.text(c.pointee.summary, "summary") }
   }
 
   @inline(never)
@@ -1246,6 +1280,9 @@ extension JobNotice: @unsafe ProtobufCBacked {
     if let incident {
       unsafe c.pointee.incident = Writing.message(incident)
     }
+    if !summary.isEmpty {
+      unsafe c.pointee.summary = Writing.bytes(summary)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1278,6 +1315,7 @@ extension JobNotice: @unsafe ProtobufCBacked {
     writer.field("shortened", shortened)
     writer.field("changes", changes)
     writer.field("incident", incident)
+    writer.field("summary", summary)
     writer.endObject()
   }
 }
@@ -1312,6 +1350,12 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
     self.severe = unsafe c.pointee.severe != 0
     self.afterSilence = unsafe c.pointee.after_silence != 0
     if unsafe c.pointee.paused_schedule.len > 0 { self.pausedSchedule = try unsafe Reading.text(c.pointee.paused_schedule, "paused_schedule") }
+    if unsafe c.pointee.new_output.len > 0 { self.newOutput = try unsafe Reading.text(c.pointee.new_output, "new_output") }
+    self.endedAcknowledgement = unsafe c.pointee.ended_acknowledgement != 0
+    if unsafe c.pointee.n_threatened_jobs > 0 {
+      self.threatenedJobs = try unsafe Reading.texts(c.pointee.n_threatened_jobs, c.pointee.threatened_jobs, "threatened_jobs")
+    }
+    if unsafe c.pointee.cluster.len > 0 { self.cluster = try unsafe Reading.text(c.pointee.cluster, "cluster") }
   }
 
   @inline(never)
@@ -1336,6 +1380,17 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
     if !pausedSchedule.isEmpty {
       unsafe c.pointee.paused_schedule = Writing.bytes(pausedSchedule)
     }
+    if !newOutput.isEmpty {
+      unsafe c.pointee.new_output = Writing.bytes(newOutput)
+    }
+    unsafe c.pointee.ended_acknowledgement = endedAcknowledgement ? 1 : 0
+    if !threatenedJobs.isEmpty {
+      unsafe c.pointee.n_threatened_jobs = threatenedJobs.count
+      unsafe c.pointee.threatened_jobs = Writing.all(threatenedJobs)
+    }
+    if !cluster.isEmpty {
+      unsafe c.pointee.cluster = Writing.bytes(cluster)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1349,6 +1404,10 @@ extension NoticeIncident: @unsafe ProtobufCBacked {
     writer.field("severe", severe)
     writer.field("afterSilence", afterSilence)
     writer.field("pausedSchedule", pausedSchedule)
+    writer.field("newOutput", newOutput)
+    writer.field("endedAcknowledgement", endedAcknowledgement)
+    writer.field("threatenedJobs", threatenedJobs)
+    writer.field("cluster", cluster)
     writer.endObject()
   }
 }

@@ -1042,6 +1042,8 @@ public struct NotifyPolicy: WireMessage {
     /// The cluster has found a problem with itself. Only the operators receive this kind, so a channel
     /// can list it, but a job cannot.
     case cluster
+    /// The weekly summary. It is turned on in the notification settings, and cannot be listed.
+    case summary
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1057,6 +1059,7 @@ public struct NotifyPolicy: WireMessage {
       case 7: self = .output
       case 8: self = .workerLost
       case 9: self = .cluster
+      case 10: self = .summary
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1073,6 +1076,7 @@ public struct NotifyPolicy: WireMessage {
       case .output: 7
       case .workerLost: 8
       case .cluster: 9
+      case .summary: 10
       case .unrecognized(let value): value
       }
     }
@@ -1089,11 +1093,12 @@ public struct NotifyPolicy: WireMessage {
       case .output: "OUTPUT"
       case .workerLost: "WORKER_LOST"
       case .cluster: "CLUSTER"
+      case .summary: "SUMMARY"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost, .cluster]
+    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost, .cluster, .summary]
   }
 
   /// Email addresses and channels to notify when the job is unhealthy.

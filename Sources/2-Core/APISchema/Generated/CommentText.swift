@@ -1388,7 +1388,7 @@ extension Comments {
     carillon.v1.JobNotice.health The problem that the notification is about. It is absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
     carillon.v1.JobNotice.host The host on which the attempt ran.
     carillon.v1.JobNotice.id The unique ID of the notification.
-    carillon.v1.JobNotice.incident The incident that the notification belongs to. It is absent for APPROVAL_WANTED and OUTPUT.
+    carillon.v1.JobNotice.incident The incident that the notification belongs to. It is absent for APPROVAL_WANTED, OUTPUT and SUMMARY.
     carillon.v1.JobNotice.job The name of the job. It is empty if the backlog was full, in which case this record replaces `count` notifications about various jobs. It is also empty for a finding about the cluster.
     carillon.v1.JobNotice.job_id The ID of the job.
     carillon.v1.JobNotice.kind The kind of notification.
@@ -1403,6 +1403,7 @@ extension Comments {
     carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before. See `NotifyPolicy.remind_every`.
     carillon.v1.JobNotice.shortened Whether the log, the error and the command were omitted because the receiver rejected the full message.
     carillon.v1.JobNotice.state The state of the delivery.
+    carillon.v1.JobNotice.summary The text of a SUMMARY. Its first line is the subject.
     carillon.v1.JobNotice.time When the reported change happened.
     carillon.v1.JobNotice.tries The number of delivery attempts.
     carillon.v1.JobRevision One version of a job's definition, and the change that led to it.
@@ -1926,16 +1927,20 @@ extension Comments {
     carillon.v1.NoticeChannel.warnings Output only. Human-readable warnings about the request.
     carillon.v1.NoticeIncident The state of an incident at the time of a notification.
     carillon.v1.NoticeIncident.after_silence Whether the notification is sent because a silence has ended.
+    carillon.v1.NoticeIncident.cluster The ID of the cluster, which is part of a pager's key. It is empty for a problem that began before release 0.6.0.
+    carillon.v1.NoticeIncident.ended_acknowledgement Whether the notification reports something worse than what was acknowledged, and so has ended the acknowledgement.
     carillon.v1.NoticeIncident.finding The description of a finding about the cluster. The notification then has no job.
     carillon.v1.NoticeIncident.flapping Whether the problem returned within a day of a recovery. The next recovery is then announced only after a day without the problem.
     carillon.v1.NoticeIncident.id The ID of the incident, which names its cause: `job/NAME`, `hosts/NAME`, `queue/NAME`, `freeze/ID`, `workers/QUEUE`, `placement/SELECTOR`, `outage/cluster`, or `CHECK/SUBJECT` for a finding about the cluster.
     carillon.v1.NoticeIncident.job_count The number of jobs that the incident affects and that notify this recipient.
+    carillon.v1.NoticeIncident.new_output For FAILED, some lines of output that the incident's earlier failures did not have.
     carillon.v1.NoticeIncident.next_step A suggestion for fixing the finding.
     carillon.v1.NoticeIncident.paused_schedule For FAILED, the name of a schedule of the job that is paused because of a failure.
     carillon.v1.NoticeIncident.severe Whether the finding is an error rather than a warning.
     carillon.v1.NoticeIncident.start_time When the incident began.
+    carillon.v1.NoticeIncident.threatened_jobs In the first notification about an absent host, up to 20 of the recipient's other scheduled jobs that cannot run without that host.
     carillon.v1.NoticeService Configures how notifications are sent, and reports on their delivery.
-    carillon.v1.NoticeService.AcknowledgeIncident Acknowledges an open incident, which stops its reminders. A new cause and the end of the incident are still announced. The incident of a host or of the cluster requires the role everywhere.
+    carillon.v1.NoticeService.AcknowledgeIncident Acknowledges an open incident, which stops its reminders until it gets worse. The end of the incident is still announced. The incident of a host or of the cluster requires the role everywhere.
     carillon.v1.NoticeService.CreateNoticeChannel Creates a notification channel.
     carillon.v1.NoticeService.CreateSilence Suppresses the alerts about a job or a host until a given time, replacing any silence that it already has. Problems that remain when the silence ends are reported then. Silencing a host requires the role everywhere.
     carillon.v1.NoticeService.DeleteNoticeChannel Deletes a notification channel. Its undelivered notifications wait until a channel of that name is created or DiscardNotices is called. So do the later notifications of jobs that still name it.
@@ -1969,9 +1974,11 @@ extension Comments {
     carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that holds the password for the mail server.
     carillon.v1.NoticeSettings.smtp_url The mail server, as `smtp://host:port` or `smtps://host:port`. Without it, emails wait.
     carillon.v1.NoticeSettings.smtp_user The user name for the mail server.
+    carillon.v1.NoticeSettings.summary_time Output only. When the last weekly summary was due.
     carillon.v1.NoticeSettings.timeout The timeout of one delivery attempt, from 1 second to 5 minutes. The default is 30 seconds.
     carillon.v1.NoticeSettings.trusted_certificates Certificates in PEM format that are trusted in addition to the system's certificate authorities.
     carillon.v1.NoticeSettings.version Output only. The version of the settings, which increases with each change.
+    carillon.v1.NoticeSettings.weekly_summary If true, the operators get a summary of the runs, incidents, silences, stops and expiry dates, at once and then every seven days. Channels that get separate messages, such as pagers, are left out.
     carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
     carillon.v1.NotifyPolicy.after_failures Notify of a failure only when this many runs in a row have failed. Default: 1.
     carillon.v1.NotifyPolicy.ignore_disabled Never notify that the job or one of its schedules has stayed disabled.	In a job file, this field declares that `enabled: false` is permanent.

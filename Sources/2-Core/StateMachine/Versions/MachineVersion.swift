@@ -82,6 +82,9 @@ extension StateMachine {
     if begins(.fixedRuns) { fixEarlierRuns(&output) }
     if begins(.incidents) { inheritAlerts(&output) }
     if begins(.watchdog) { restartWatchdog(&output) }
+    if begins(.leaderDecidesAlerts) {
+      checkSoon(sources: notificationState.incidents.sources.keys, &output)
+    }
     if begins(.oneHostPerMachine) { uniteMachines(&output) }
     versionSource = version.follows(.storedVersionSource) ? invocation.principal : ""
     return .success([])

@@ -412,6 +412,10 @@ public struct VersionRule: Sendable {
   public static let newestLateRun = VersionRule(since: .v12)
   /// A cluster that is recovered from a data directory still owns its objects in the log buckets.
   public static let recoveryKeepsLogObjects = VersionRule(since: .v12)
+  /// Apply only records what is wrong, and the leader decides who is notified. See `AlertPlanner`.
+  public static let leaderDecidesAlerts = VersionRule(since: .v12)
+  /// The scheduled runs that are skipped behind a run within its `longer_than` do not count as missed.
+  public static let allowedRunsExcuseSkips = VersionRule(since: .v12)
 }
 
 extension UInt32 {

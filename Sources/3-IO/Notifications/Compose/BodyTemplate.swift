@@ -167,11 +167,16 @@ public struct BodyTemplate: Hashable, Sendable {
   private static func key(of notification: NotificationContent, in message: NotificationMessage)
     -> String
   {
-    switch notification.kind {
-    case .output, .approvalWanted, .test: "carillon/\(notification.job)/\(message.headerID)"
+    // Several clusters may page the same service about jobs of the same name.
+    let cluster =
+      notification.incident.flatMap { $0.cluster.isEmpty ? nil : "-\($0.cluster)" } ?? ""
+    return switch notification.kind {
+    case .output, .approvalWanted, .summary, .test:
+      "carillon/\(notification.job)/\(message.headerID)"
     default:
       notification.isFinding
-        ? "carillon-cluster/\(notification.incidentID)" : "carillon/\(notification.job)"
+        ? "carillon-cluster\(cluster)/\(notification.incidentID)"
+        : "carillon\(cluster)/\(notification.job)"
     }
   }
 }

@@ -21,7 +21,8 @@ enum MailForm {
       "Content-Type: text/plain; charset=utf-8",
       "Content-Transfer-Encoding: quoted-printable",
     ]
-    let head = headers.joined(separator: "\r\n") + "\r\n\r\n"
+    let thread = message.threadID.map { ["References: <incident-\($0)\(from.drop { $0 != "@" })>"] }
+    let head = (headers + (thread ?? [])).joined(separator: "\r\n") + "\r\n\r\n"
     return Bytes(head.utf8) + MailEncoding.quotedPrintable(body(of: message))
   }
 
@@ -80,7 +81,7 @@ extension NotificationContent {
       case .noSuccess: "docs/guides/watchdog.md"
       case .approvalWanted: "docs/guides/approvals.md"
       case .cluster: "docs/operate/doctor.md"
-      case .recovered, .output, .test: nil
+      case .recovered, .output, .summary, .test: nil
       }
     return source.map { Self.shown(link: "\(console)/\($0.dropLast(2))html") } ?? ""
   }

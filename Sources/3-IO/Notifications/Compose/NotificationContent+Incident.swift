@@ -9,7 +9,7 @@ extension NotificationContent {
   var incidentID: String { incident?.id ?? "" }
 
   /// The two parts of an incident's ID, which has the form `TYPE/SUBJECT`.
-  private var incidentParts: (type: String, subject: String) {
+  var incidentParts: (type: String, subject: String) {
     let type = incidentID.prefix { $0 != "/" }
     return (String(type), String(incidentID.dropFirst(type.count + 1)))
   }
@@ -21,7 +21,7 @@ extension NotificationContent {
     let words =
       switch type {
       case "", "job": ""
-      case "hosts": "outage of host \(subject)"
+      case "hosts": "outage of \(isAfterClusterOutage ? "the cluster and of " : "")host \(subject)"
       case "queue": "paused queue \(subject)"
       case "module": "disabled module \(subject)"
       case "freeze": "freeze \(subject)"
@@ -31,6 +31,8 @@ extension NotificationContent {
       case "notices":
         subject.isEmpty ? "undelivered email" : "undelivered notifications to \(subject)"
       case "consumers": "lagging consumer \(subject)"
+      case "dead-letters": "dead letters of consumer \(subject)"
+      case "hooks": "rejected calls of hook \(subject)"
       case "tokens": "expiring token \(subject)"
       case "authors": "locked-out author \(subject)"
       case "member": "problem with node \(subject)"
@@ -41,12 +43,12 @@ extension NotificationContent {
   }
 
   /// The headline of a finding. The short form of a message has no `error`, and names only the check.
-  var findingHeadline: String {
+  func findingHeadline(others: String = "") -> String {
     let level = incident?.severe == true ? "Cluster error" : "Cluster warning"
     guard kind != .recovered else { return "Resolved: \(cause)" }
     // The cause already names the subject with which the finding begins.
     let detail = shortError.trimmingPrefix("\(incidentParts.subject): ")
-    return "\(level): \(cause)\(detail.isEmpty ? "" : ": \(detail)")"
+    return "\(level): \(cause)\(others)\(detail.isEmpty ? "" : ": \(detail)")"
   }
 
   /// The commands that acknowledge the incident and that silence its job or host, with their labels.
@@ -79,6 +81,13 @@ extension NotificationMessage {
   var sharedIncidents: [[NotificationContent]] {
     Dictionary(grouping: notifications.filter { !$0.cause.isEmpty }, by: \.incidentID)
       .sorted { ($1.value.count, $0.key) < ($0.value.count, $1.key) }.map(\.value)
+  }
+
+  /// Identifies the message's only incident, so that a mail program shows its messages as one thread.
+  var threadID: String? {
+    let incidents = notifications.map { "\($0.incidentID) \($0.incident?.startTime ?? .epoch)" }
+    guard Set(incidents).count == 1, notifications[0].incident != nil else { return nil }
+    return String(ContentHash(of: Bytes(incidents[0].utf8)).description.prefix(32))
   }
 
   /// Returns the notifications with only the first jobs of each incident, so that a large incident

@@ -15,7 +15,7 @@ extension NotificationContent {
     func name(_ text: String) -> String { PlainText.line(text, maxBytes: Self.maxNameBytes) }
     let label = isFinding && kind == .recovered ? "Resolved" : isFailure ? "Error" : "Detail"
     let facts = [
-      ("Job", name(job)), (label, shownError),
+      ("Job", name(job)), (label, shownError), ("New output", shownNewOutput),
       ("Status", PlainText.lines(status)), ("Next step", PlainText.lines(nextStep)),
       ("Time", shownTime), ("Host", name(host)), ("Last worked", lastSuccess),
       ("Since then", shownChanges),

@@ -35,6 +35,7 @@ extension NotificationMessage {
     if let single { return single.headline }
     let (shared, own) = (sharedIncidents, notifications.filter(\.cause.isEmpty))
     let prefix = notifications.allSatisfy(\.isReminder) ? "Reminder: " : ""
+    if let headline = headlineOfOneCheck { return prefix + headline }
     var parts = shared.prefix(Self.maxNamedCauses).map(Self.summary(ofIncident:))
     if parts.count == 1, own.isEmpty {
       let latest = Dictionary(notifications.map { ($0.job, $0.kind) }) { $1 }
@@ -51,9 +52,23 @@ extension NotificationMessage {
     return "\(prefix)\(notifications.count) notifications: \(parts.joined(separator: "; "))"
   }
 
+  /// Describes the most severe of several findings of one check, such as the certificates of all nodes.
+  private var headlineOfOneCheck: String? {
+    let subjects = Set(notifications.map(\.incidentParts.subject)).sorted()
+    guard subjects.count > 1, Set(notifications.map(\.incidentParts.type)).count == 1,
+      notifications.allSatisfy({ $0.isFinding && $0.kind != .recovered })
+    else { return nil }
+    let worst = notifications.first { $0.incident?.severe == true } ?? notifications[0]
+    let others = subjects.filter { $0 != worst.incidentParts.subject }
+    let names =
+      others.count > Self.maxNamedCauses ? "\(others.count) more" : others.joined(separator: ", ")
+    return worst.findingHeadline(others: " (also \(PlainText.line(names, maxBytes: 200)))")
+  }
+
   /// Names a shared cause and its effect, as in `outage of host db1 (200 jobs affected)`.
   private static func summary(ofIncident notifications: [NotificationContent]) -> String {
-    let (cause, ofJobs) = (notifications[0].cause, notifications.filter { !$0.isFinding })
+    let cause = (notifications.first(where: \.isAfterClusterOutage) ?? notifications[0]).cause
+    let ofJobs = notifications.filter { !$0.isFinding }
     guard !ofJobs.isEmpty else {
       return cause + (notifications.last?.kind == .recovered ? " (resolved)" : "")
     }
@@ -105,8 +120,9 @@ extension NotificationContent {
 
   var headline: String {
     if kind == .test { return "Test notification" }
+    if kind == .summary { return title }
     let prefix = isReminder ? "Reminder: " : ""
-    if isFinding { return prefix + findingHeadline }
+    if isFinding { return prefix + findingHeadline() }
     let onHost = host.isEmpty ? "" : " on \(PlainText.line(host, maxBytes: Self.maxNameBytes))"
     let inStep = step.isEmpty ? "" : " in step \(PlainText.line(step, maxBytes: Self.maxNameBytes))"
     var remarks = cause.isEmpty ? [] : [cause]
@@ -142,6 +158,7 @@ extension NotificationContent {
     PlainText.start(of: PlainText.lines(error), maxBytes: Self.maxErrorBytes)
   }
   var shortError: String { PlainText.line(error, maxBytes: Self.maxShortErrorBytes) }
+  var shownNewOutput: String { PlainText.lines(incident?.newOutput ?? "") }
   var shownLog: String { PlainText.end(of: log, maxBytes: Self.maxLogBytes) }
   var shownCommand: String { PlainText.lines(command) }
   var shownDescription: String { PlainText.line(description, maxBytes: Self.maxErrorBytes) }
@@ -178,6 +195,7 @@ extension NotificationContent.Kind {
     case .noSuccess: "had no recent successful run"
     case .approvalWanted: "requested approval"
     case .cluster: "about the cluster"
+    case .summary: "summary"
     case .test: "test"
     }
   }

@@ -31,7 +31,11 @@ enum SlackForm {
         "\nChanged since the last success:"
           + block(start(of: notification.shownChanges, maxBytes: 600)))
     }
-    parts += notification.notes.map { "\n" + start(of: $0, maxBytes: 200) }
+    if !notification.shownNewOutput.isEmpty {
+      parts.append("\nNew output:" + block(start(of: notification.shownNewOutput, maxBytes: 600)))
+    }
+    let maxNote = notification.kind == .summary ? 1_000 : 200
+    parts += notification.notes.map { "\n" + start(of: $0, maxBytes: maxNote) }
     for part in parts + [commands(of: message)]
     where text.utf8.count + part.utf8.count <= maxTextBytes {
       text += part

@@ -49,6 +49,7 @@ enum WebhookForm {
       .init("startTime", .string(incident.startTime?.description ?? "")),
       .init("jobCount", .number(String(incident.jobCount))),
       .init("flapping", .bool(incident.flapping)), .init("severe", .bool(incident.severe)),
+      .init("newOutput", .string(notification.shownNewOutput)),
     ]
     let commands = notification.commands.map {
       JSON.Member($0.label.lowercased(), .string($0.command))

@@ -36,6 +36,10 @@ enum SetupChecklist {
       context.button("Set up email…", .noticeSettings)
         + context.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
     add(
+      "Get a weekly summary", settings.weeklySummary,
+      "It lists what failed, is paused or will expire, and proves that notifications arrive.",
+      context.button("Turn on…", .noticeSettings))
+    add(
       "Add a second host", (hosts?.hosts.count ?? 0) > 1,
       "Start a worker on another machine, or reach that machine through SSH.",
       JoinForm.button(context) + context.button("Add SSH host…", HostForm.link))

@@ -76,7 +76,8 @@ struct Diagnosis {
         Facts.Alerting(
           settings: machine.noticeSettings, operators: machine.operatorRecipients,
           obstacle: machine.operatorRecipients.compactMap(machine.notificationObstacle(for:)).first,
-          jobsWithoutRecipients: machine.jobsWithoutRecipients)
+          jobsWithoutRecipients: machine.jobsWithoutRecipients,
+          summaryRecipients: machine.summaryRecipients)
       }
     }
     var missing = 3

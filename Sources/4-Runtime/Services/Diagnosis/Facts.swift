@@ -67,6 +67,7 @@ struct Facts {
     /// A missing setting that keeps an operator from being notified.
     var obstacle: String?
     var jobsWithoutRecipients: [String] = []
+    var summaryRecipients: [String] = []
   }
 
   var name: String

@@ -9,10 +9,15 @@ extension Findings {
       return .advice(
         "nobody is notified of the cluster's own problems"
           + (jobs.isEmpty ? "" : ", or of these jobs, which have no recipients: \(jobs)"),
-        "run 'clusterctl notification setup --operators ADDRESS'")
+        "run 'clusterctl notification setup --operators ADDRESS --weekly-summary'")
     }
     if let obstacle = alerting.obstacle {
       return .advice("an operator cannot be notified", obstacle)
+    }
+    if alerting.settings.weeklySummary, alerting.summaryRecipients.isEmpty {
+      return .advice(
+        "the weekly summary is not sent, because all operators are pagers",
+        "add an address with 'clusterctl notification setup --operators ADDRESS'")
     }
     return .good("the cluster's own problems are sent to \(Findings.list(alerting.operators))")
   }

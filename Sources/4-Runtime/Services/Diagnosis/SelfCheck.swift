@@ -27,12 +27,27 @@ final class SelfCheck {
     }
     (isBusy, settingsVersion) = (true, version)
     diagnosis.survey { [self] responses, unreachable in
+      summarizeIfDue(responses)
       guard node.isLeading, node.term == term, let command = review(responses, unreachable) else {
         isBusy = false
         return
       }
       // If this entry is lost, the next round finds the same differences.
       node.submit(command, for: nil) { [self] _ in isBusy = false }
+    }
+  }
+
+  /// A summary that is proposed twice is recorded only once, and one that is lost is still due.
+  private func summarizeIfDue(_ responses: [DiagnoseResponse]) {
+    let now = node.wallClock
+    guard !node.isClockWrong, node.readMachine({ $0.dueSummary(at: now) }) != nil else { return }
+    let lines = responses.filter { $0.check == "certificate" }.map { "\($0.node): \($0.finding)" }
+    let query = Query(.weeklySummary, Bytes(lines.sorted().joined(separator: "\n").utf8))
+    node.query(query, .stale, for: nil) { [node] answer in
+      guard node.isLeading, let text = try? answer.result.get(),
+        let command = node.readMachine({ $0.sendSummary(text, at: now) })
+      else { return }
+      node.submit(command, for: nil) { _ in }
     }
   }
 

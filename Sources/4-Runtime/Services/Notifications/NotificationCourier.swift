@@ -23,6 +23,7 @@ final class NotificationCourier {
   private let transfers: NotificationTransfers
   private let heartbeat: Heartbeat
   private let selfCheck: SelfCheck
+  private let alerts: AlertRound
   private let logMover: LogMover
   private var nextForcedRound = Monotonic.zero
   private var nextAuditMasking: Monotonic
@@ -39,6 +40,7 @@ final class NotificationCourier {
     self.selfCheck = selfCheck
     nextAuditMasking = node.turn.now + .minutes(1)
     heartbeat = Heartbeat(node, transfers)
+    alerts = AlertRound(node)
     logMover = LogMover(node, selfCheck.diagnosis)
     node.onChange { [weak self] in self?.setTimer() }
     setTimer()
@@ -59,6 +61,7 @@ final class NotificationCourier {
   }
 
   private func startRound() {
+    alerts.startIfDue()
     heartbeat.startIfDue()
     selfCheck.startIfDue()
     logMover.startIfIdle()

@@ -32,12 +32,30 @@ final class NotificationDetails {
       execution: command.details[index].execution, omitPayload: true)
     node.query(Query(.getExecution, request.encoded()), .stale, for: nil) { [self] answer in
       let next = { [self] in readLog(at: index) { [self] in gather(from: index + 1, then: done) } }
-      guard let execution = try? Execution(decoding: answer.result.get()) else { return next() }
+      let execution = try? Execution(decoding: answer.result.get())
+      if node.machineVersion.follows(.leaderDecidesAlerts) {
+        command.details[index].nextStep = insteadOfRequeue(of: execution)
+      }
+      guard let execution else { return next() }
       node.definition(of: execution) { [self] job in
         versions[execution.job] = (execution.jobVersion, job)
         readChanges(of: execution, at: index, then: next)
       }
     }
+  }
+
+  /// Returns the advice about a failed run that cannot be requeued, or an empty string if it can.
+  private func insteadOfRequeue(of execution: Execution?) -> String {
+    guard let execution else {
+      return
+        "The failed run is no longer stored, so it cannot be repeated. Fix the cause before the next run."
+    }
+    if !execution.requeuedAs.isEmpty {
+      return
+        "The run has already been repeated. See 'clusterctl execution get \(execution.requeuedAs)'."
+    }
+    guard node.readMachine({ $0.stamp(of: .nameOrID(execution.job)) }) == nil else { return "" }
+    return "Read the run's log with 'clusterctl logs \(execution.id)'. Its job no longer exists."
   }
 
   // MARK: Changes
@@ -168,7 +186,7 @@ final class NotificationDetails {
 }
 
 extension NodeAnswer {
-  fileprivate var logPage: ListLogsResponse {
+  var logPage: ListLogsResponse {
     (try? ListLogsResponse(decoding: result.get())) ?? ListLogsResponse()
   }
 }

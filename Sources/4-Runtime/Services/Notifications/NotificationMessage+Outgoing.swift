@@ -83,6 +83,14 @@ extension NotificationContent {
     if notification.kind == .recovered {
       resolution = ["DELETED": "deleted", "STOPPED": "stopped permanently"][notification.reason]
     }
+    if kind == .summary {
+      let parts = notification.summary.split(separator: "\n\n").map(String.init)
+      (self.job, title) = ("", parts.first ?? "")
+      notes = isShortened ? ["The full summary was rejected."] : Array(parts.dropFirst())
+      return
+    }
+    if isShortened { incident?.newOutput = "" }
+    isAfterClusterOutage = notification.health?.detail == "MISSED"
     notes = notification.incidentNotes
     if name.isEmpty, let finding = notification.incident {
       if !isShortened {
@@ -102,6 +110,11 @@ extension NotificationContent {
       error = health
     }
     nextStep = notification.health?.nextStep ?? ""
+    if reason == .lastRunFailed, !hasPausedSchedule, let instead = detail?.nextStep,
+      !instead.isEmpty
+    {
+      nextStep = instead
+    }
     user = job?.user ?? ""
     if notification.count > 1 { notes.append(notification.foldingNote) }
     let logs =
@@ -142,6 +155,7 @@ extension JobNotice {
     case .approvalWanted: .approvalWanted
     case .output: .output
     case .cluster: .cluster
+    case .summary: .summary
     default: .failed
     }
   }
@@ -156,7 +170,7 @@ extension JobNotice {
     if let failedFlow, health?.step != "" { return "/executions/\(failedFlow)" }
     if !execution.isEmpty { return "/executions/\(execution)" }
     if !job.isEmpty { return "/jobs/\(job)" }
-    return incident == nil ? "/jobs" : "/incidents"
+    return incident == nil && kind != .summary ? "/jobs" : "/incidents"
   }
 
   /// Sentences that explain why the notification is sent now, and which ones will not follow.
@@ -167,6 +181,13 @@ extension JobNotice {
     }
     guard let incident, kind != .recovered else { return notes }
     if incident.afterSilence { notes.append("A silence has ended, and the problem remains.") }
+    if incident.endedAcknowledgement {
+      notes.append("The problem is worse than when it was acknowledged, so the reminders resume.")
+    }
+    if !incident.threatenedJobs.isEmpty {
+      let names = incident.threatenedJobs.joined(separator: ", ")
+      notes.append("These scheduled jobs also need the host: \(names).")
+    }
     if incident.jobCount > 1 { notes.append("This incident affects \(incident.jobCount) jobs.") }
     if incident.flapping {
       notes.append(

@@ -44,7 +44,18 @@ extension Simulation {
     let jobs = (WatchedJobs.scheduled + [WatchedJobs.step]).compactMap {
       machine.answer(.getJob, GetJobRequest(job: $0), as: Job.self)
     }
-    for job in jobs { checkHealth(of: job, among: jobs, in: machine) }
+    // The decision may be delayed, lost or repeated like any other request.
+    let decision = machine.decideAlerts(cluster: "simulated") { _ in nil }
+    var decided = machine
+    if let decision {
+      ask(decision, .freeze)
+      var (batch, output) = (CommandBatch(), ApplyOutput())
+      batch.append(decision)
+      batch.stamp(time: machine.time + .microseconds(1), seed: 0, takesSmallStep: false)
+      decided.apply(
+        index: machine.index.next(), term: machine.term, batch: batch.bytes, into: &output)
+    }
+    for job in jobs { checkHealth(of: job, among: jobs, in: machine, decided: decided) }
     if isHealed {
       // Remove the placement rules, because every execution has to end.
       for job in jobs where job.placement?.required.isEmpty == false { move(job.name, to: nil) }
@@ -153,8 +164,10 @@ extension Simulation {
 
   /// Checks that an enabled job that has missed three scheduled runs in a row, without being
   /// paused, is unhealthy and has a notification queued for its recipients. The missed runs are
-  /// derived from the times alone.
-  private func checkHealth(of job: Job, among jobs: [Job], in machine: StateMachine) {
+  /// derived from the times alone. `decided` is the state after the leader's next decision.
+  private func checkHealth(
+    of job: Job, among jobs: [Job], in machine: StateMachine, decided: StateMachine
+  ) {
     guard let schedule = machine.schedule(named: "\(job.name)/every"), schedule.isActive else {
       return
     }
@@ -174,9 +187,9 @@ extension Simulation {
     }
     for recipient in job.notify?.to ?? [] {
       let request = ListNoticesRequest(job: job.name, recipient: recipient, undelivered: true)
-      let newest = machine.answer(.listNotices, request, as: ListNoticesResponse.self)?.notices
+      let newest = decided.answer(.listNotices, request, as: ListNoticesResponse.self)?.notices
         .first
-      if newest == nil || newest?.kind == .recovered {
+      if newest == nil || newest?.kind == .recovered, decided.undecidedAlerts == 0 {
         fail("\(missed), but \(recipient) has no notification")
       }
     }

@@ -12,7 +12,7 @@ extension Year {
     var end: Instant
     var freeze = ""
 
-    var host: String { kind == .absentHost ? "db" : "web2" }
+    var host: String { kind == .absentFleetHost ? "web2" : "db" }
 
     /// The IDs of the incidents that the fault can share with an earlier one.
     var incidents: [String] {
@@ -50,18 +50,23 @@ extension Year {
     if deck.isEmpty { deck = kinds }
     let kind = deck.remove(at: Int(random.below(UInt64(deck.count))))
     let own: [YearOptions.Fault: YearJob] = [
-      .imposedPause: .ledger, .forgottenQueue: .purge, .flapping: .sync,
+      .imposedPause: .ledger, .forgottenQueue: .purge, .flapping: .sync, .worsening: .sync,
+      .slowThenHanging: .sync, .allowedLongRun: .crunch,
     ]
     // A live fleet run wakes the leader every few seconds, which is too slow to simulate for days.
     let others = jobs.filter {
-      $0.name != YearJob.ledger.name && (kind != .hanging || $0.hosts.count == 1)
+      ![YearJob.ledger.name, YearJob.crunch.name].contains($0.name)
+        && (kind != .hanging || $0.hosts.count == 1)
     }
     let job = own[kind] ?? random.pick(others) ?? .sync
-    guard !faults.contains(where: { $0.kind == kind || $0.job.name == job.name }) else { return }
+    let isHostDown = has(.absentHost) || has(.maintenance)
+    guard !faults.contains(where: { $0.kind == kind || $0.job.name == job.name }),
+      !isHostDown || kind != .absentHost && kind != .maintenance
+    else { return }
     let isLong = kind.isForgotten || YearOptions.Fault.harmless.contains(kind)
     // The first fault lasts long enough to matter, even in a short run.
     let isBrief = calmSince > Year.start && random.happens(300)
-    let duration = hours(isBrief ? 2...48 : isLong ? 200...260 : 56...96)
+    let duration = hours(isBrief || kind == .maintenance ? 2...48 : isLong ? 200...260 : 72...96)
     var fault = ActiveFault(kind: kind, job: job, start: now, end: now + duration)
     nextFault = hasOverlappingFaults ? now + hours(1...120) : fault.end + hours(120...144)
     log("\(kind) begins (job \(job.name), until \(fault.end))")
@@ -88,7 +93,10 @@ extension Year {
       fault.freeze = (try? FreezeRecord(decoding: answer))?.id ?? ""
     case .forgottenDisable: request(.disableJob, DisableJobRequest(job: fault.job.name))
     case .forgottenQueue: request(.pauseQueue, PauseQueueRequest(queue: fault.job.queue))
-    case .absentHost, .absentFleetHost:
+    case .absentHost, .absentFleetHost, .maintenance:
+      if fault.kind == .maintenance {
+        request(.drainHost, DrainHostRequest(host: fault.host, untilTime: fault.end + .hours(1)))
+      }
       guard let index = sessions.firstIndex(where: { $0.host == fault.host }) else { return }
       let loss = SessionLostCommand(
         session: sessions.remove(at: index).id, term: term, overdue: .zero)
@@ -107,9 +115,16 @@ extension Year {
     case .forgottenDisable: request(.enableJob, EnableJobRequest(job: fault.job.name))
     case .forgottenQueue: request(.resumeQueue, ResumeQueueRequest(queue: fault.job.queue))
     case .absentHost, .absentFleetHost: connect(fault.host)
-    case .hanging:
+    case .maintenance:
+      connect(fault.host)
+      if machine.time < fault.end + .hours(1) {
+        request(.resumeHost, ResumeHostRequest(host: fault.host))
+      }
+    case .hanging, .slowThenHanging:
       history.cancellations.append(now)
-      for grant in running where machine.holder(of: grant.execution) == grant.session {
+      for grant in running
+      where grant.jobName == fault.job.name && machine.holder(of: grant.execution) == grant.session
+      {
         request(.cancelExecution, CancelExecutionRequest(execution: grant.execution.text))
       }
     case .clockAhead:
@@ -120,9 +135,12 @@ extension Year {
   }
 
   func recordStop(_ fault: ActiveFault) {
-    let isPlanned = fault.kind != .newLeader && YearOptions.Fault.harmless.contains(fault.kind)
+    let isPlanned =
+      ![.newLeader, .allowedLongRun].contains(fault.kind)
+      && YearOptions.Fault.harmless.contains(fault.kind)
     guard isPlanned || fault.kind.isForgotten else { return }
-    let stopped = fault.freeze.isEmpty ? [fault.job] : jobs
+    var stopped = fault.freeze.isEmpty ? [fault.job] : jobs
+    if fault.kind == .maintenance { stopped = jobs.filter { $0.hosts.contains(fault.host) } }
     // A stop precedes the round, so it also affects a run that has just become due.
     history.stops.append((stopped.map(\.name), fault.start - .seconds(1)...now, !isPlanned))
     if fault.kind == .permanentPause {
@@ -132,9 +150,13 @@ extension Year {
 
   /// An operator sometimes acknowledges or silences an alert, and then forgets about it.
   func react(to notification: JobNotice) {
-    guard !isUnusable, calmSince > Year.start, random.happens(100) else { return }
+    // The faults that get worse are always acknowledged while they are still mild.
+    let isMild = faults.contains {
+      [.worsening, .slowThenHanging].contains($0.kind) && now < $0.start + .hours(30)
+    }
+    guard !isUnusable, isMild || calmSince > Year.start && random.happens(100) else { return }
     let subject = notification.absentHost ?? notification.job
-    if subject.isEmpty || random.happens(500) {
+    if subject.isEmpty || isMild || random.happens(500) {
       let answer = node.answer(.listIncidents, ListIncidentsRequest()) ?? []
       let open = (try? ListIncidentsResponse(decoding: answer))?.incidents ?? []
       guard let id = notification.incident?.id, open.contains(where: { $0.id == id }) else {
@@ -143,6 +165,7 @@ extension Year {
       log("an operator acknowledges \(id)")
       request(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: id))
       history.acknowledgements.merge([notification.incidentKey: now], uniquingKeysWith: min)
+      if id == "job/\(subject)" { history.acknowledgedSubjects.append((now, subject)) }
     } else {
       let end = now + hours(1...48)
       var silence = Silence(host: notification.absentHost ?? "", untilTime: end)

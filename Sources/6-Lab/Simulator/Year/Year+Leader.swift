@@ -11,7 +11,9 @@ extension Year {
     term = term.next()
     leader = (Scheduler(), Watchdog(), ClusterMonitor())
     do {
-      try node.reload(with: options.without.contains(.damping) ? .announcesEveryFlap : [])
+      var mutations: StateMutations = options.without.contains(.damping) ? .announcesEveryFlap : []
+      if options.without.contains(.acknowledgementRule) { mutations.insert(.keepsAcknowledgements) }
+      try node.reload(with: mutations)
     } catch {
       violations.append("the state cannot be loaded at \(now): \(error)")
     }
@@ -34,7 +36,19 @@ extension Year {
     {
       propose(command)
     }
-    if machine.needsTick(at: max(now, machine.time)) { apply(.tick, []) }
+    for _ in 0..<3 {
+      if machine.needsTick(at: max(now, machine.time)) { apply(.tick, []) }
+      let decision = machine.decideAlerts(cluster: "year") {
+        node.answer(.listLogs, $0).flatMap { try? ListLogsResponse(decoding: $0) }
+      }
+      guard let decision else { break }
+      propose(decision)
+    }
+    if !has(.clockAhead), machine.dueSummary(at: now) != nil,
+      let command = machine.sendSummary(node.answer(Query(.weeklySummary, [])) ?? [], at: now)
+    {
+      propose(command)
+    }
     for recipient in machine.dueRecipients(at: now) { deliver(to: recipient) }
     let obstacle = machine.heartbeatObstacle(
       at: now, isDiskLow: has(.lowDisk), isClockWrong: has(.clockAhead))
@@ -95,13 +109,30 @@ extension Year {
     if lease.cancelling != nil {
       outcome = .cancelled
     } else if let fault = faults.first(where: { $0.job.name == grant.jobName }) {
+      let (began, isLate) = (heldSince[grant.execution] ?? now, now > fault.start + .hours(36))
+      let isSlow =
+        now < began + .hours(fault.kind == .allowedLongRun ? 14 : 5) && !wasSlow(grant.jobName)
       switch fault.kind {
-      case .hanging: return running.append(grant)
+      case .hanging,
+        .slowThenHanging where isSlow || isLate, .allowedLongRun where isSlow:
+        heldSince[grant.execution] = began
+        return running.append(grant)
+      case .worsening:
+        let text = isLate ? "the array has failed" : "the spare disk is missing"
+        let data = LogLines(lines: [LogLine(text: "\(now): \(text)")]).encoded()
+        let chunk = LogChunk(
+          execution: grant.execution.text, attempt: 1, data: data, uncompressedBytes: 1,
+          token: grant.token.rawValue)
+        let header = CommandHeader(.appendLogs, principal: "test", session: grant.session)
+        apply(Command(header, body: AppendLogsRequest(chunk: chunk).encoded()))
+        history.failures.append((now, grant.jobName, text))
+        outcome = .failed
       case .failing, .imposedPause, .brokenMail, .brokenChannels: outcome = .failed
       case .flapping where now.seconds / 3_600 / fault.job.period % 2 == 0: outcome = .failed
       default: break
       }
     }
+    recordLongRun(grant)
     log("run: \(grant.jobName) on \(host) \(outcome)")
     apply(ClientCommands.report(grant.execution, grant.token, outcome, session: grant.session))
     guard outcome == .completed, let job = jobs.first(where: { $0.name == grant.jobName }) else {
@@ -112,6 +143,21 @@ extension Year {
     let due = min(grant.due, machine.time)
     let delay = (due.seconds - Year.start.seconds - job.hour * 3_600) % (job.period * 3_600)
     history.successes.append((max(now, due - .seconds(delay)), job.name, host))
+  }
+
+  /// Returns whether the job's previous run was slow. Slow and quick runs alternate.
+  private func wasSlow(_ job: String) -> Bool {
+    history.longRuns.last { $0.job == job }.map { run in
+      history.successes.last { $0.job == job }?.time == run.times.upperBound
+    } ?? false
+  }
+
+  func recordLongRun(_ grant: Grant) {
+    guard let began = heldSince.removeValue(forKey: grant.execution) else { return }
+    history.longRuns.append((grant.jobName, began...now))
+    if grant.jobName == YearJob.crunch.name {
+      history.stops.append(([grant.jobName], began - .minutes(1)...now, false))
+    }
   }
 
   func connect(_ host: String) {
@@ -139,6 +185,10 @@ extension Year {
     result.error = isReachable(recipient) ? nil : "connection refused"
     propose(Command(CommandHeader(.settleNotices), body: result.encoded()))
     guard result.error == nil else { return }
+    guard message.notifications.first?.kind != .summary else {
+      if recipient.contains("@") { history.summaries.append(now) }
+      return log("summary to \(recipient): \(message.notifications[0].summary)")
+    }
     history.messages.append((now, recipient, message.notifications.flatMap(\.items)))
     log(
       "message to \(recipient): \(message.notifications.map(\.traceText).joined(separator: "; "))")

@@ -34,6 +34,8 @@ package final class Year {
   var leader = (scheduler: Scheduler(), watchdog: Watchdog(), monitor: ClusterMonitor())
   var sessions: [(host: String, id: RecordID)] = []
   var running: [Grant] = []
+  /// When each run began that is being held up.
+  var heldSince: [RecordID: Instant] = [:]
 
   var machine: StateMachine { node.machine }
 
@@ -46,7 +48,7 @@ package final class Year {
     hasOverlappingFaults = seed % 4 == 2
     // A weekly job recovers so late that the messages about two faults would mix.
     let hasWeekly = seed % 4 == 2 || seed % 4 == 3 && options.faults.isEmpty
-    jobs = YearJob.ordinary + [.ledger] + (hasWeekly ? [.weekly] : [])
+    jobs = YearJob.ordinary + [.ledger, .crunch] + (hasWeekly ? [.weekly] : [])
   }
 
   package var summary: String {
@@ -69,8 +71,11 @@ package final class Year {
       now = next
     }
     for fault in faults { recordStop(fault) }
-    violations += history.unreportedMisses(until: now)
-    if kinds.allSatisfy(YearOptions.Fault.harmless.contains) { violations += history.falseAlarms }
+    for grant in running { recordLongRun(grant) }
+    let isPlanned = kinds.allSatisfy(YearOptions.Fault.harmless.contains)
+    violations += history.unreportedWorsening(until: now) + history.unreportedMisses(until: now)
+    violations += history.irregularSummaries(from: Year.start, until: now, mayBeLate: !isPlanned)
+    if isPlanned { violations += history.falseAlarms }
     violations +=
       hasOverlappingFaults ? history.excessMessages(ofFaults: faultStarts) : history.excessMessages
     // A heartbeat that is never sent would excuse everything.
@@ -88,10 +93,10 @@ package final class Year {
     request(.updateNoticeSettings, UpdateNoticeSettingsRequest(settings: settings))
     let pager = NoticeChannel(name: "pager", url: "https://pager.example.org/in")
     request(.createNoticeChannel, CreateNoticeChannelRequest(channel: pager))
-    settings.operators = ["ops@example.org", pager.name]
+    (settings.operators, settings.weeklySummary) = (["ops@example.org", pager.name], true)
     request(
       .updateNoticeSettings,
-      UpdateNoticeSettingsRequest(settings: settings, updateMask: ["operators"]))
+      UpdateNoticeSettingsRequest(settings: settings, updateMask: ["operators", "weekly_summary"]))
     let queue = Queue(name: YearJob.purge.queue, windows: YearJob.purge.windows)
     request(.updateQueue, UpdateQueueRequest(queue: queue))
     for host in Set(jobs.flatMap(\.hosts)).sorted() { connect(host) }

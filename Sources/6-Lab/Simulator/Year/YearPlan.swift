@@ -3,20 +3,25 @@ package import Units
 
 package struct YearOptions: Sendable {
   package enum Fault: String, CaseIterable, Sendable {
-    case newLeader, timedPause, timedFreeze, permanentPause
+    case newLeader, timedPause, timedFreeze, permanentPause, maintenance, allowedLongRun
+    case worsening, slowThenHanging
     case failing, flapping, hanging, imposedPause, skippedRuns, absentHost, absentFleetHost
     case lowDisk, outage, clockAhead, expiry, brokenMail, brokenChannels
     case forgottenPause, forgottenDisable, forgottenQueue, forgottenFreeze
 
     /// These are part of normal operation, and must not cause a message.
-    static let harmless: [Fault] = [.newLeader, .timedPause, .timedFreeze, .permanentPause]
+    static let harmless: [Fault] = [
+      .newLeader, .timedPause, .timedFreeze, .permanentPause, .maintenance, .allowedLongRun,
+    ]
 
     var isForgotten: Bool {
       [.forgottenPause, .forgottenDisable, .forgottenQueue, .forgottenFreeze].contains(self)
     }
   }
 
-  package enum Safeguard: String, CaseIterable, Sendable { case watchdog, heartbeatRule, damping }
+  package enum Safeguard: String, CaseIterable, Sendable {
+    case watchdog, heartbeatRule, damping, acknowledgementRule
+  }
 
   package var days: Int64 = 365
   /// The maximum interval between two rounds of the leader.
@@ -38,6 +43,7 @@ struct YearJob {
   /// The hour at which a daily window of three hours begins.
   var window: Int64?
   var queue = ""
+  var longerThan: TimeSpan?
 
   static let sync = YearJob(name: "sync", hosts: ["db"], period: 4, hour: 1)
   static let purge = YearJob(
@@ -50,6 +56,8 @@ struct YearJob {
   ]
   /// Its schedule pauses when a run fails.
   static let ledger = YearJob(name: "ledger", hosts: ["app"], period: 24, hour: 5)
+  static let crunch = YearJob(
+    name: "crunch", hosts: ["app"], period: 6, hour: 1, longerThan: .hours(20))
   static let weekly = YearJob(name: "weekly", hosts: ["db"], period: 168, hour: 7)
 
   var scheduleName: String { "\(name)/every" }
@@ -66,6 +74,7 @@ struct YearJob {
     job.notify = successWithin.map {
       NotifyPolicy(to: ["ana@example.org", "pager"], successWithin: $0)
     }
+    if let longerThan { job.notify = NotifyPolicy(longerThan: longerThan) }
     return job
   }
 

@@ -344,6 +344,7 @@ class NotifyPolicy(_Message):
     OUTPUT: _b.int
     WORKER_LOST: _b.int
     CLUSTER: _b.int
+    SUMMARY: _b.int
     to: _containers.RepeatedScalarFieldContainer[_b.str]
     on: _containers.RepeatedScalarFieldContainer[_b.int]
     longer_than: _duration.Duration
@@ -6354,6 +6355,8 @@ class NoticeSettings(_Message):
     heartbeat_error: _b.str
     heartbeat_withheld_reason: _b.str
     operators: _containers.RepeatedScalarFieldContainer[_b.str]
+    weekly_summary: _b.bool
+    summary_time: _timestamp.Timestamp
     def __init__(_self, *,
         version: _b.int | None = ...,
         smtp_url: _b.str | None = ...,
@@ -6376,6 +6379,8 @@ class NoticeSettings(_Message):
         heartbeat_error: _b.str | None = ...,
         heartbeat_withheld_reason: _b.str | None = ...,
         operators: _t.Iterable[_b.str] | None = ...,
+        weekly_summary: _b.bool | None = ...,
+        summary_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class NoticeChannel(_Message):
     Format: _Enum
@@ -6463,6 +6468,7 @@ class JobNotice(_Message):
     shortened: _b.bool
     changes: _api.ExecutionChanges
     incident: _api.NoticeIncident
+    summary: _b.str
     def __init__(_self, *,
         id: _b.str | None = ...,
         kind: _b.int | _b.str | None = ...,
@@ -6492,6 +6498,7 @@ class JobNotice(_Message):
         shortened: _b.bool | None = ...,
         changes: _api.ExecutionChanges | _b.dict[_b.str, _t.Any] | None = ...,
         incident: _api.NoticeIncident | _b.dict[_b.str, _t.Any] | None = ...,
+        summary: _b.str | None = ...,
     ) -> None: ...
 class NoticeIncident(_Message):
     id: _b.str
@@ -6503,6 +6510,10 @@ class NoticeIncident(_Message):
     severe: _b.bool
     after_silence: _b.bool
     paused_schedule: _b.str
+    new_output: _b.str
+    ended_acknowledgement: _b.bool
+    threatened_jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+    cluster: _b.str
     def __init__(_self, *,
         id: _b.str | None = ...,
         start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
@@ -6513,6 +6524,10 @@ class NoticeIncident(_Message):
         severe: _b.bool | None = ...,
         after_silence: _b.bool | None = ...,
         paused_schedule: _b.str | None = ...,
+        new_output: _b.str | None = ...,
+        ended_acknowledgement: _b.bool | None = ...,
+        threatened_jobs: _t.Iterable[_b.str] | None = ...,
+        cluster: _b.str | None = ...,
     ) -> None: ...
 class GetNoticeSettingsRequest(_Message):
     def __init__(_self

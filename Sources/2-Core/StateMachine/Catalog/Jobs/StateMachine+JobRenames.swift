@@ -173,7 +173,7 @@ extension StateMachine {
     if let flow = liveFlow(using: old) ?? liveFlow(using: new) { return (.liveFlow, flow) }
     // A pager knows its alerts by the job's name, and could not be told that they have ended.
     if let alerts = notificationState.incidents.sources[job.id],
-      !alerts.open.isEmpty || alerts.deliveries.contains(where: { $0.phase != .closed })
+      !alerts.incidents.isEmpty || alerts.deliveries.contains(where: { $0.phase != .closed })
     {
       return (.alert, "")
     }

@@ -7,7 +7,7 @@ extension StateMachine {
   /// The limit is low because a check visits every flow, and an end visits every job.
   private static let maxMaintenancesPerEntry = 8
   /// How long a resumed host stays silenced, so that the runs that waited for it can start.
-  private static let catchUpTime = TimeSpan.minutes(2)
+  static let catchUpTime = TimeSpan.minutes(2)
 
   private func checkKnown(host name: String) throws(Refusal) {
     guard !name.isEmpty else { throw .required("host") }
@@ -46,7 +46,7 @@ extension StateMachine {
   {
     keepListed(new.host, &output)
     store(new, finishing: holdsSteps ? [] : unfinishedRuns(on: new.host), &output)
-    silenceChanged(job: nil, host: new.host, &output)
+    silenceChanged(job: nil, host: new.host, isMaintenance: true, &output)
   }
 
   /// Makes sure that a host that does not return is missed, instead of expiring.
@@ -108,7 +108,7 @@ extension StateMachine {
     for index in present where sessions[index].silentSince == nil {
       if let boot = try? planBoot(of: sessions[index]) { start(boot, &output) }
     }
-    silenceChanged(job: nil, host: name, &output)
+    silenceChanged(job: nil, host: name, isMaintenance: true, &output)
     return true
   }
 

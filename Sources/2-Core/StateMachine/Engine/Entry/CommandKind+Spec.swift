@@ -165,7 +165,7 @@ extension CommandKind {
     case .recordSync: Spec("RecordSync", .operator, nil, [])
     case .assignHost:
       Spec("AssignHost", .admin, AssignHostResponse.rules, [.clusterWide, .changesAccess])
-    case .recordFindings, .maskAudit, .archiveLogs: Spec(proposedByNodes: [])
+    case .recordFindings, .decideAlerts, .maskAudit, .archiveLogs: Spec(proposedByNodes: [])
     case .renewToken: Spec(proposedByNodes: .changesAccess)
 
     case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])

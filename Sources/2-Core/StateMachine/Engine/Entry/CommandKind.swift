@@ -190,6 +190,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   /// `RecordFindingsCommand`, proposed by the leader from machine version 11 on.
   case recordFindings = 270
+  /// `AlertDecisions`, proposed by the leader.
+  case decideAlerts = 271
 
   // Incidents and silences.
   case acknowledgeIncident = 260

@@ -139,6 +139,7 @@ extension StateMachine {
       settleNotices(try command.decode(SettleNotificationsCommand.init(_:)), &output)
     case .recordFindings:
       recordFindings(try command.decode(RecordFindingsCommand.init(_:)), &output)
+    case .decideAlerts: record(try command.decode(AlertDecisions.init(_:)), &output)
     case .recordHeartbeat:
       recordHeartbeat(try command.decode(RecordHeartbeatCommand.init(_:)), &output)
 

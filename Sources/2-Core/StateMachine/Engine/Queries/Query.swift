@@ -74,6 +74,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case deliveryPlan
   case getNoticeSettings, getNoticeChannel, listNoticeChannels, listNotices
   case listIncidents, listSilences
+  /// Takes the lines about certificates, and returns the text of the summary.
+  case weeklySummary
   case getModule, listModules
   /// Takes a `RollbackModuleRequest`, and returns the `ApplyModuleRequest` that performs the
   /// rollback.

@@ -154,6 +154,8 @@ extension StateMachine {
     case .storedEvents: return StoredEvents.read(query.body, events)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
     case .earlyRuns: return findEarlyRuns(query.body)
+    case .weeklySummary:
+      return weeklySummary(certificates: String(decoding: query.body, as: UTF8.self), at: now)
     case .eventOffsets: return eventOffsets(query.body)
     case .getEventType:
       return getEventType(try GetEventTypeRequest(decoding: query.body), visibility)

@@ -166,7 +166,8 @@ extension StateMachine {
       return .cluster(try read(UpdateNoticeChannelRequest.self).channel?.name ?? "")
     case .deleteNoticeChannel: return .cluster(try read(DeleteNoticeChannelRequest.self).channel)
     case .discardNotices: return .cluster(try read(DiscardNoticesRequest.self).recipient)
-    case .sealNotices, .settleNotices, .recordHeartbeat, .recordFindings: return .cluster()
+    case .sealNotices, .settleNotices, .recordHeartbeat, .recordFindings, .decideAlerts:
+      return .cluster()
 
     case .createSecret:
       let secret = try read(CreateSecretRequest.self).secret

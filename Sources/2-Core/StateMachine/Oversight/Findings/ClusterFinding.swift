@@ -1,4 +1,4 @@
-import Units
+public import Units
 
 /// A problem of the cluster itself, of which the operators are notified.
 public struct ClusterFinding: Hashable, Sendable {
@@ -9,6 +9,11 @@ public struct ClusterFinding: Hashable, Sendable {
   public var isSevere: Bool
   public var message: String
   public var nextStep: String
+  /// When the newest event or call was lost. From machine version 12 on.
+  public var lastLoss: Instant?
+  /// Since when the problem has been absent, so that a new leader need not wait again before it ends the
+  /// finding. From machine version 12 on.
+  var goneSince: Instant?
 
   /// Identifies the problem while its wording and severity change.
   public var key: String { subject.isEmpty ? check : "\(check)/\(subject)" }
@@ -27,15 +32,19 @@ public struct ClusterFinding: Hashable, Sendable {
   }
 
   init(_ record: inout RecordReader) {
-    (check, subject, isSevere) = (record.text(), record.text(), record.flag())
-    (message, nextStep) = (record.text(), record.text())
+    (check, subject) = (record.text(), record.text())
+    let marks = record.byte()
+    (isSevere, message, nextStep) = (marks & 1 != 0, record.text(), record.text())
+    if marks & 2 != 0 { lastLoss = record.time() }
+    if marks & 4 != 0 { goneSince = record.time() }
   }
 
   func write(to record: inout RecordWriter) {
     record.text(check)
     record.text(subject)
-    record.flag(isSevere)
+    record.byte((isSevere ? 1 : 0) | (lastLoss == nil ? 0 : 2) | (goneSince == nil ? 0 : 4))
     record.text(message)
     record.text(nextStep)
+    for case let time? in [lastLoss, goneSince] { record.time(time) }
   }
 }

@@ -48,6 +48,11 @@ public struct ClusterMonitor: Sendable {
         !keys.contains($0.key) && isMeasurable($0) && !$0.depends(onAnyOf: unreachable)
       }
       command.ended = ended(among: absent, at: now)
+      for var finding in absent
+      where finding.goneSince == nil && !command.ended.contains(finding.key) {
+        finding.goneSince = now
+        if machine.version.follows(.leaderDecidesAlerts) { command.raised.append(finding) }
+      }
     } else {
       command.ended = stored.map(\.key)
     }
@@ -72,7 +77,8 @@ public struct ClusterMonitor: Sendable {
         // The severity never falls, so a value that hovers around a threshold is announced once.
         finding.isSevere = old.isSevere
         // The text about a channel quotes its error, which changes while somebody is fixing it.
-        return (refreshes || finding.check == "notices") && finding != old ? finding : nil
+        let isUpdated = refreshes || finding.check == "notices" || old.goneSince != nil
+        return isUpdated && finding != old ? finding : nil
       }
       let since = observation.since ?? earlier[finding.key] ?? now
       worseSince[finding.key] = since
@@ -87,7 +93,7 @@ public struct ClusterMonitor: Sendable {
     let earlier = absentSince
     absentSince = [:]
     return absent.compactMap { finding in
-      let since = earlier[finding.key] ?? now
+      let since = earlier[finding.key] ?? min(finding.goneSince ?? now, now)
       absentSince[finding.key] = since
       return now - since >= finding.minAbsence ? finding.key : nil
     }

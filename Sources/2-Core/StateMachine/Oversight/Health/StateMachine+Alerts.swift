@@ -1,9 +1,8 @@
 import Messages
 import Units
 
-/// Notifies a job's recipients of its problems, from machine version 10 on. A check compares the
-/// current problems with what each recipient has already been sent, so it does not matter what
-/// triggered the check or how often it runs.
+/// Checks a job's health, from machine version 10 on. The current problems are compared with what each
+/// recipient has already been sent, so it does not matter what triggered a check or how often it runs.
 extension StateMachine {
   /// The maximum interval between checks of a job with a flow, because a flow's members change
   /// without touching its job.
@@ -29,7 +28,7 @@ extension StateMachine {
     return min(policy.startLimit, policy.longerThan ?? StateMachine.minRunLimit)
   }
 
-  /// Sends the notifications that are due, and sets the job's timer.
+  /// Reports the problems that are due, and sets the job's timer.
   ///
   /// - Parameter ended: the execution that has just failed, if that is the reason for the check.
   mutating func checkHealth(
@@ -64,8 +63,10 @@ extension StateMachine {
       addEvent(for: notification, run)
       recover(job, with: notification, policy, &output)
     }
-    if version.follows(.incidents) {
-      next = min(next, report(due, among: all, of: job, policy, after: ended, &output))
+    if version.follows(.leaderDecidesAlerts) {
+      noteProblems(due, among: all, of: job, after: ended, &output)
+    } else if version.follows(.incidents) {
+      next = min(next, reportInVersion11(due, among: all, of: job, policy, after: ended, &output))
     } else {
       next = min(next, reportInVersion10(due, of: job, policy, after: ended, &output))
     }
@@ -157,6 +158,15 @@ extension StateMachine {
       guard silenceEnd(job: ended.job, host: host(of: ended.last)) == nil else { return }
       // The output of a job that is known to fail is sent with the messages of its incident.
       // A relapse of a flapping job may end before the next of them, so its output cannot wait.
+      if version.follows(.leaderDecidesAlerts) {
+        let isAlerted = notificationState.watches[ended.job].alerts.contains(.failed)
+        if isAlerted, !watch.alerts.contains(.failed) {
+          let notification = outputNotification(of: execution, ended)
+          changeFacts(of: ended.job, &output) { source, _ in source.add(.output, notification) }
+        }
+        let informed = isAlerted ? recipients(of: job, policy) { $0.includes(.failed) } : []
+        return sendOutput(of: execution, ended, policy, except: informed, &output)
+      }
       let deliveries = notificationState.incidents.sources[ended.job]?.deliveries ?? []
       let covered = deliveries.filter {
         $0.kind == .failed && ($0.sent == time || isAcknowledged($0))
@@ -261,16 +271,22 @@ extension StateMachine {
     except informed: [String], _ output: inout ApplyOutput
   ) {
     let wanted = recipients(of: execution.job, policy) { $0.includes(.output) }
-    guard !wanted.isEmpty else { return }
+    for recipient in wanted where !informed.contains(recipient) {
+      let notification = outputNotification(of: execution, ended)
+      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
+    }
+  }
+
+  private func outputNotification(of execution: LiveExecution, _ ended: FinishedExecution)
+    -> JobNotice
+  {
     var notification = JobNotice(kind: .output, host: host(of: ended.last))
     address(&notification, from: execution.job, execution)
     if ended.state.isFailure {
       LastFailure(ended, attempt: execution.attempt, host: notification.host).describe(
         in: &notification)
     }
-    for recipient in wanted where !informed.contains(recipient) {
-      notificationState.outboxes.add(notification, for: recipient, at: time, &output)
-    }
+    return notification
   }
 }
 

@@ -21,6 +21,7 @@ extension StateMachine {
     let isRunning = other?.phase == .running
     guard !isStopped(job, in: queue), isRunning || !queues[queue].isInWindow else { return }
     guard isRunning || !waitsForDrain(job, in: queue) else { return }
+    if cause == .overlap || cause == .waiting, let other, isWithinAllowedTime(other) { return }
 
     var watch = notificationState.watches[schedules[position].job]
     watch.misses.removeAll { $0.cause != .event && schedules.index(of: $0.schedule) == nil }
@@ -49,6 +50,16 @@ extension StateMachine {
     notificationState.watches.set(watch, of: schedules[position].job, &output)
     guard watch.misses[index].isOverdue, let policy = notifyPolicy(of: job) else { return }
     checkHealth(of: job, policy, &output)
+  }
+
+  /// Returns whether a run has started, and has not yet lasted as long as its job's `longer_than` allows.
+  private func isWithinAllowedTime(_ live: LiveExecution) -> Bool {
+    guard version.follows(.allowedRunsExcuseSkips), flows[live.id]?.progress.stage ?? .running == .running,
+      hasStarted(live), let limit = ownNotifyPolicy(of: live.job)?.longerThan
+    else { return false }
+    // Retries do not extend the allowed time.
+    let start = flows[live.id]?.progress.began ?? (live.attempt == 1 ? live.granted : live.created)
+    return time < start + limit
   }
 
   /// Returns since when a run has blocked its schedule without being held back by a window or a stop.

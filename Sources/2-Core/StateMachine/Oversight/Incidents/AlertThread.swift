@@ -27,17 +27,10 @@ extension AlertCause {
   }
 }
 
-/// The messages that one recipient has been sent about one incident. It decides when the next one may
-/// follow.
+/// The messages that one recipient has been sent about one incident.
 struct AlertThread: Hashable, Sendable {
   /// The interval of reminders, and how long a problem must be gone before its return is a new incident.
   static let day = TimeSpan.hours(24)
-  /// How long the further jobs of a shared incident are collected for its second message.
-  private static let updateDelay = TimeSpan.hours(1)
-  /// How long a recovery waits at least for those of the incident's other jobs.
-  private static let recoveryDelay = TimeSpan.minutes(15)
-  /// A problem that was announced more recently than this is not repeated beside the news of other jobs.
-  private static let repeatDelay = TimeSpan.hours(2)
   /// These limits keep an error that is never the same from crowding out other causes.
   private static let maxErrorsPerCode = 8
   private static let maxCauses = 16
@@ -54,30 +47,6 @@ struct AlertThread: Hashable, Sendable {
   var hasSentRecovery = false
   var isFlapping = false
   var causes: [AlertCause] = []
-
-  /// When more news about a known cause may be sent. Of the first day's three messages, the last is
-  /// reserved for the recovery.
-  var nextUpdate: Instant {
-    if messages == 0 || isCollecting { return .epoch }
-    if messages > 1 { return lastMessage + AlertThread.day }
-    return isShared ? lastMessage + AlertThread.updateDelay : .epoch
-  }
-
-  /// Returns whether the message that is being collected must repeat a problem last announced at `sent`.
-  /// Every message postpones the reminders by a day, so it has to take their place.
-  func mustRepeat(sent: Instant, at time: Instant) -> Bool {
-    isShared && isCollecting && sent <= lastMessage && sent + AlertThread.repeatDelay <= time
-  }
-
-  /// Returns when the recovery from a problem that ended at `end` may be sent.
-  ///
-  /// - Parameter isLast: whether the thread has no unresolved problem left.
-  func recoveryTime(after end: Instant, isLast: Bool) -> Instant {
-    if messages == 0 { return end }
-    // Counting from `resolved` makes the recoveries of all jobs due together.
-    if isLast { return isFlapping ? max(end, resolved) + AlertThread.day : end }
-    return max(end + (isFlapping ? AlertThread.day : AlertThread.recoveryDelay), nextUpdate)
-  }
 
   /// Remembers a cause, and returns whether it is new.
   mutating func learn(_ cause: AlertCause) -> Bool {

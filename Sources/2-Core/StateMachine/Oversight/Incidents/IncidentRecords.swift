@@ -71,6 +71,8 @@ struct AlertDelivery: Hashable, Sendable {
     case update
     case urgent
     case afterSilence
+    /// Like `update`, but an acknowledgement does not hold it back. From machine version 12 on.
+    case news
   }
 
   var recipient: String
@@ -90,7 +92,7 @@ struct AlertDelivery: Hashable, Sendable {
 
   var isUnresolved: Bool { phase != .recovering && phase != .closed }
   /// Whether a notification is waiting for the thread to allow it.
-  var isHeld: Bool { phase == .recovering || phase == .open && need == .update }
+  var isHeld: Bool { phase == .recovering || phase == .open && (need == .update || need == .news) }
 }
 
 /// The part that one job, or one finding about the cluster, has in incidents.
@@ -101,10 +103,15 @@ struct AlertSource: Hashable, Sendable {
   /// The notification for the deliveries that are recovering.
   var recovery: JobNotice?
   var finding: ClusterFinding?
+  /// What has happened since the leader's last decision, oldest first. From machine version 12 on.
+  var facts: [AlertFact] = []
+  /// The leader's `AlertNotes`, which apply does not read.
+  var notes = Bytes()
 
   /// The open incidents, followed by those whose end has not been announced. It may have duplicates.
   var incidents: [IncidentID] {
     open + deliveries.filter { $0.phase != .closed }.compactMap(\.incident)
+      + facts.filter { $0.kind == .begun }.map(\.notification.incidentID)
   }
 
   /// Records that all problems are fixed, except for those of the `lasting` kinds.
@@ -159,6 +166,9 @@ extension AlertSource {
       if recovery == nil { record.fail() }
     }
     if record.flag() { finding = ClusterFinding(&record) }
+    guard !record.isAtEnd else { return }
+    facts = (0..<record.items()).map { _ in AlertFact(from: &record) }
+    notes = record.blob()
   }
 
   func write(to record: inout RecordWriter) {
@@ -179,5 +189,9 @@ extension AlertSource {
     if let recovery { record.blob(recovery.encoded()) }
     record.flag(finding != nil)
     finding?.write(to: &record)
+    guard !facts.isEmpty || !notes.isEmpty else { return }
+    record.number(facts.count)
+    for fact in facts { fact.write(to: &record) }
+    record.blob(notes)
   }
 }

@@ -35,6 +35,8 @@ struct IncidentTable: Sendable {
   private(set) var heldByThread = Index()
   private(set) var unresolvedByThread = Index()
   private(set) var openFindings: [RecordID: ClusterFinding] = [:]
+  /// The sources that have been checked since the leader's last decision about them.
+  private(set) var undecided: Set<RecordID> = []
 
   /// Stores a source, and returns the threads whose last unresolved problem has thereby ended.
   mutating func set(
@@ -42,14 +44,14 @@ struct IncidentTable: Sendable {
   )
     -> [UInt64]
   {
-    let isEmpty = source.open.isEmpty && source.deliveries.isEmpty
+    let isEmpty = source.open.isEmpty && source.deliveries.isEmpty && source.facts.isEmpty
     guard sources[id] != (isEmpty ? nil : source) else { return [] }
     if isEmpty {
       output.delete(Self.key(.source, id.rawValue))
     } else {
       output.put(Self.key(.source, id.rawValue), Self.encode(source.write))
     }
-    for incident in source.open where states[incident.key] == nil {
+    for incident in source.incidents where states[incident.key] == nil {
       set(IncidentState(id: incident, start: time), &output)
     }
     let emptied = store(source, of: id)
@@ -89,6 +91,8 @@ struct IncidentTable: Sendable {
   {
     let old = sources.updateValue(new, forKey: id) ?? AlertSource()
     openFindings[id] = new.open.isEmpty ? nil : new.finding
+    undecided.remove(id)
+    if new.facts.contains(where: { $0.kind == .checked }) { undecided.insert(id) }
     _ = heldByThread.move(
       id, from: old.deliveries.filter(\.isHeld).map(\.thread),
       to: new.deliveries.filter(\.isHeld).map(\.thread))
@@ -107,7 +111,7 @@ struct IncidentTable: Sendable {
     Keys.key(.incident, part.rawValue, number)
   }
 
-  private static func encode(_ write: (inout RecordWriter) -> Void) -> Bytes {
+  static func encode(_ write: (inout RecordWriter) -> Void) -> Bytes {
     var record = RecordWriter()
     record.byte(1)
     write(&record)

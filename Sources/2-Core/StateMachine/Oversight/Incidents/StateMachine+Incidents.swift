@@ -61,29 +61,19 @@ extension StateMachine {
       isFlapping: members.contains(where: isFlapping), acknowledgement: state.acknowledgement)
   }
 
-  /// Records what is failing in an incident. An acknowledgement covers only the failures that were
-  /// known when it was given, so any other failure withdraws it.
-  mutating func noteFailures(_ labels: [String], in id: IncidentID, _ output: inout ApplyOutput) {
-    guard var state = notificationState.incidents.states[id.key] else { return }
-    let added = labels.suffix(IncidentState.maxFailures / 2).filter { label in
-      !state.failures.contains { $0.utf8.elementsEqual(label.utf8) }
-    }
-    guard !added.isEmpty else { return }
-    if state.acknowledgement != nil {
-      checkSoon(sources: notificationState.incidents.byIncident[id.key], &output)
-    }
-    state.failures = Array((state.failures + added).suffix(IncidentState.maxFailures))
-    state.acknowledgement = nil
-    notificationState.incidents.set(state, &output)
-  }
-
   /// Call this when a silence begins or ends. O(jobs with alerts) for a host, because a job's own
   /// incident can also concern that host.
-  mutating func silenceChanged(job: Int32?, host: String, _ output: inout ApplyOutput) {
+  ///
+  /// - Parameter isMaintenance: whether the silence belongs to a maintenance, whose end is no reason to
+  ///   repeat a known failure.
+  mutating func silenceChanged(
+    job: Int32?, host: String, isMaintenance: Bool = false, _ output: inout ApplyOutput
+  ) {
     if let job { checkSoon(job, &output) }
     guard !host.isEmpty else { return }
     checkSoon(sources: notificationState.incidents.sources.keys, &output)
-    guard silenceEnd(host: host) == nil else { return }
+    guard silenceEnd(host: host) == nil, !isMaintenance || !version.follows(.leaderDecidesAlerts)
+    else { return }
     // A known failure can move between hosts, so only now is it clear that it has outlasted the silence.
     let failing = notificationState.incidents.sources.filter {
       notificationState.watches[$0.key].failure?.host == host
@@ -128,59 +118,49 @@ extension StateMachine {
     }
   }
 
-  /// Opens a finding, or replaces its text. An open finding is announced again when it first becomes
-  /// severe.
+  /// Opens a finding, or replaces its text.
   mutating func raise(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
+    guard version.follows(.leaderDecidesAlerts) else { return raiseInVersion11(finding, &output) }
     let id = IncidentID(finding.key)
-    var source = notificationState.incidents.sources[id.findingID] ?? AlertSource()
-    let isWorse = finding.isSevere && source.finding?.isSevere == false
-    let start = source.finding == nil ? time : nil
-    (source.finding, source.open) = (finding, [id])
-    store(source, of: id.findingID, &output)
-    if finding.check == "notices" {
-      let blocked = notificationStatistics.blocked.map(\.recipient).filter {
-        notificationState.route(to: $0) == finding.subject
-      }
-      noteFailures(blocked, in: id, &output)
-      for recipient in blocked { escalateAlerts(of: recipient, &output) }
+    changeFacts(of: id.findingID, &output) { source, machine in
+      if source.open.isEmpty { source.add(.begun, machine.notification(.cluster, about: finding)) }
+      (source.finding, source.open) = (finding, [id])
     }
-    check(finding, isWorse: isWorse, start: start, &output)
-  }
-
-  mutating func endFinding(key: String, _ output: inout ApplyOutput) {
-    let id = IncidentID(key).findingID
-    guard let finding = notificationState.incidents.openFindings[id],
-      var source = notificationState.incidents.sources[id]
-    else { return }
-    source.open = []
-    source.recover(with: notification(.recovered, about: finding), lasting: [], at: time)
-    store(source, of: id, &output)
+    for recipient in blockedRecipients(of: finding) { escalateAlerts(of: recipient, &output) }
     check(finding, &output)
   }
 
-  /// Sends the notifications that are due for an open or ended finding, and sets its timer.
-  mutating func check(
-    _ finding: ClusterFinding, isWorse: Bool = false, start: Instant? = nil,
-    _ output: inout ApplyOutput
-  ) {
-    let (id, operators) = (IncidentID(finding.key), notificationState.recipients(of: finding))
-    // An alert about a broken channel skips that channel, where it would arrive after the repair.
-    let reachable = operators.filter {
-      finding.check != "notices" || notificationState.route(to: $0) != finding.subject
-        || !isRetrying($0)
+  func blockedRecipients(of finding: ClusterFinding) -> [String] {
+    guard finding.check == "notices" else { return [] }
+    return notificationStatistics.blocked.map(\.recipient).filter {
+      notificationState.route(to: $0) == finding.subject
     }
-    let alert = IncidentAlert(
-      notification: notification(.cluster, about: finding), incident: id, recipients: reachable,
-      cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
-      isSilenced: silenceEnd(host: finding.host) != nil, causeStart: start)
-    let next = deliver(
-      notificationState.incidents.openFindings[id.findingID] == nil ? [] : [alert],
-      of: id.findingID,
-      to: AlertAudience(all: operators, ofRecovery: operators), &output)
-    notificationState.watches.set(JobWatch(nextCheck: next), of: id.findingID, &output)
   }
 
-  private func notification(_ kind: NotifyPolicy.Kind, about finding: ClusterFinding) -> JobNotice {
+  mutating func endFinding(key: String, _ output: inout ApplyOutput) {
+    guard version.follows(.leaderDecidesAlerts) else {
+      return endFindingInVersion11(key: key, &output)
+    }
+    let id = IncidentID(key).findingID
+    guard let finding = notificationState.incidents.openFindings[id] else { return }
+    changeFacts(of: id, &output) { source, machine in
+      source.open = []
+      source.add(.recovered, machine.notification(.recovered, about: finding))
+    }
+    check(finding, &output)
+  }
+
+  /// Has the leader review an open or ended finding.
+  mutating func check(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
+    guard version.follows(.leaderDecidesAlerts) else { return checkInVersion11(finding, &output) }
+    let id = IncidentID(finding.key).findingID
+    changeFacts(of: id, &output) { source, machine in
+      source.noteCheck(due: source.open.map { _ in machine.notification(.cluster, about: finding) })
+    }
+    notificationState.watches.set(JobWatch(), of: id, &output)
+  }
+
+  func notification(_ kind: NotifyPolicy.Kind, about finding: ClusterFinding) -> JobNotice {
     var notification = JobNotice(
       kind: kind, time: time, count: 1, firstTime: time, host: finding.host)
     notification.incident = NoticeIncident(

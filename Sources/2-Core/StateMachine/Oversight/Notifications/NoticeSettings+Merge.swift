@@ -29,6 +29,7 @@ extension NoticeSettings {
       NoticeSettings.fields
       + (version.follows(.notificationOptions) ? NoticeSettings.newerFields : [])
       + (version.follows(.operators) ? ["operators"] : [])
+      + (version.follows(.leaderDecidesAlerts) ? ["weekly_summary"] : [])
     let heartbeat = (heartbeatUrl, heartbeatUrlSecret)
     for path in mask.isEmpty ? fields : mask {
       guard fields.contains(path) else { throw .unknownMember("update_mask", allowed: fields) }
@@ -49,9 +50,11 @@ extension NoticeSettings {
       case "heartbeat_url_secret": heartbeatUrlSecret = new.heartbeatUrlSecret
       case "heartbeat_interval": heartbeatInterval = new.heartbeatInterval
       case "operators": operators = new.operators
+      case "weekly_summary": weeklySummary = new.weeklySummary
       default: break
       }
     }
+    if !weeklySummary { summaryTime = nil }
     if heartbeat != (heartbeatUrl, heartbeatUrlSecret) {
       (heartbeatSuccessTime, heartbeatError, heartbeatWithheldReason) = (nil, "", "")
     }

@@ -23,6 +23,8 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var logPart = LogPart.end
     /// What changed before a failure, with secrets masked. From machine version 10 on.
     public var changes: ExecutionChanges?
+    /// The next step, if the usual one would be refused. From machine version 12 on.
+    public var nextStep = ""
   }
 
   /// The parts of a job's definition that a message shows. Secrets in these texts are masked.
@@ -64,7 +66,8 @@ public struct SealNotificationsCommand: Hashable, Sendable {
       record.text(detail.waitReason)
       record.blob(detail.log)
     }
-    let hasChanges = details.contains { $0.changes != nil }
+    let hasNextSteps = details.contains { !$0.nextStep.isEmpty }
+    let hasChanges = hasNextSteps || details.contains { $0.changes != nil }
     guard
       single != 0 || !jobs.isEmpty || hasChanges || details.contains(where: { $0.logPart != .end })
     else {
@@ -80,6 +83,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
       record.flag(job.isEdited)
     }
     if hasChanges { for detail in details { record.blob(detail.changes?.encoded() ?? []) } }
+    if hasNextSteps { for detail in details { record.text(detail.nextStep) } }
     return record.bytes
   }
 
@@ -105,6 +109,9 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     for index in record.isAtEnd ? 0..<0 : details.indices {
       let bytes = record.blob()
       details[index].changes = bytes.isEmpty ? nil : try? ExecutionChanges(decoding: bytes)
+    }
+    for index in record.isAtEnd ? 0..<0 : details.indices {
+      details[index].nextStep = record.text()
     }
     if record.isDamaged { return nil }
   }

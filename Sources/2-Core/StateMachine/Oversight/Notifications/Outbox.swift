@@ -7,7 +7,8 @@ struct Outbox: Sendable {
   struct FoldKey: Hashable, Sendable {
     var job: String
     var kind: Int32
-    /// Set only for OUTPUT, because the output of one run does not replace that of another.
+    /// Set only for OUTPUT, because the output of one run does not replace that of another, and for
+    /// SUMMARY, which also gets a message of its own.
     var run: String
     /// Keeps the notifications about different causes, and about different findings, apart.
     var incident: UInt64
@@ -16,6 +17,7 @@ struct Outbox: Sendable {
       (job, kind) = (notification.jobId, notification.kind.rawValue)
       incident = notification.incident.map { IncidentID($0.id).key } ?? 0
       run = notification.kind == .output ? "\(notification.execution) \(notification.host)" : ""
+      if notification.kind == .summary { run = "summary" }
       if notification.incident?.jobCount ?? 0 > Outbox.maxJobsPerIncident, !job.isEmpty {
         job = "sample \(Hash128(of: Bytes(job.utf8)).low % Outbox.sampleSize)"
       }

@@ -77,6 +77,11 @@ extension StateMachine {
     if notification.health?.reason == .lastRunFailed { notification.health?.execution = part }
     // The changes of a flow include those to the job of its failed step.
     notification.changes?.changes.removeAll { !shows(job: $0.job, to: visibility) }
+    // So may its output.
+    if visibility.isLimited, notification.health?.step != "" {
+      notification.incident?.newOutput = ""
+    }
+    if visibility.isLimited { notification.incident?.threatenedJobs = [] }
     guard notification.endTime == nil, notification.state != .rejected,
       let outbox = notificationState.outboxes.byRecipient[notification.recipient]
     else { return notification }

@@ -74,7 +74,12 @@ extension StateMachine {
   }
 
   mutating func removeWatch(of job: RecordID, _ output: inout ApplyOutput) {
-    store(AlertSource(), of: job, &output)
+    // The leader has yet to close the alerts of a job that was just removed.
+    if notificationState.incidents.sources[job]?.facts.contains(where: { $0.kind == .removed })
+      != true
+    {
+      store(AlertSource(), of: job, &output)
+    }
     notificationState.watches.set(JobWatch(), of: job, &output)
   }
 

@@ -17,7 +17,8 @@ extension StateMachine {
     state.acknowledgement =
       request.undo ? nil : Acknowledgement(time: time, author: principal, note: request.note)
     notificationState.incidents.set(state, &output)
-    if request.undo {
+    // The leader sets the time at which a job's delay outgrows the acknowledgement.
+    if request.undo || state.id.kind == .job && version.follows(.leaderDecidesAlerts) {
       checkSoon(sources: notificationState.incidents.byIncident[state.id.key], &output)
     }
     return answer(output) {
@@ -80,7 +81,7 @@ extension StateMachine {
     return reader.problems(of: slot, in: self).first?.host ?? ""
   }
 
-  private func view(
+  func view(
     of incident: OpenIncident, _ visibility: Visibility, _ reader: inout HealthReader
   ) -> Incident {
     let slots = incident.jobs.filter { visibility.shows(job: $0) }.compactMap { jobs.slot(of: $0) }
@@ -96,7 +97,9 @@ extension StateMachine {
       (shown.acknowledgedBy, shown.note) = (acknowledgement.author, acknowledgement.note)
     }
     if let finding = incident.finding, !visibility.isLimited {
-      (shown.summary, shown.nextStep) = (finding.message, finding.nextStep)
+      let isOpen =
+        notificationState.incidents.openFindings[IncidentID(finding.key).findingID] != nil
+      (shown.summary, shown.nextStep) = isOpen ? (finding.message, finding.nextStep) : ("", "")
     } else if let slot = slots.first {
       let problem = reader.problems(of: slot, in: self).first
       let health = Rendering.health(self, of: slot, problem, visibility)

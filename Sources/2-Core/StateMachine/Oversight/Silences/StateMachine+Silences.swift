@@ -66,7 +66,9 @@ extension StateMachine {
   /// Removes a silence, and has the problems that it covered reported.
   mutating func lift(_ silence: SilenceState, _ output: inout ApplyOutput) {
     notificationState.silences.remove(job: silence.job, host: silence.host, &output)
-    silenceChanged(job: jobs.slot(of: silence.job), host: silence.host, &output)
+    silenceChanged(
+      job: jobs.slot(of: silence.job), host: silence.host,
+      isMaintenance: silence.end - silence.start == Self.catchUpTime, &output)
   }
 
   // MARK: Rights

@@ -5,8 +5,8 @@ import Units
 struct JobDay: Sendable, Hashable {
   /// The day, counted in days since the epoch.
   private(set) var number: UInt64 = 0
-  private var completed: UInt64 = 0
-  private var failed: UInt64 = 0
+  private(set) var completed: UInt64 = 0
+  private(set) var failed: UInt64 = 0
   private var cancelled: UInt64 = 0
   /// The total, shortest and longest duration of the attempts that completed.
   private var total = TimeSpan.zero

@@ -13,6 +13,8 @@ enum NotificationForms {
           problems, and of jobs without recipients. Default: the channels for all jobs.
           """, text: { $0 }, parse: { $0.trimmed }
       ).repeated(clearedBy: "no-operators"),
+      .flag(
+        "weekly_summary", \.weeklySummary, "weekly-summary", "Send the operators a weekly summary"),
       .text(
         "smtp_url", \.smtpUrl, "smtp", "SMTP server",
         hint: """

@@ -105,6 +105,7 @@ enum NotificationPages {
       "Cluster monitoring", aside: button("Settings…", .noticeSettings, context),
       .facts([
         ("Operators", .text(settings.operatorsText(channels: try await allChannels(context)))),
+        ("Weekly summary", settings.weeklySummary ? "On" : "Off"),
         ("Heartbeat", settings.heartbeatStatus),
       ]))
   }

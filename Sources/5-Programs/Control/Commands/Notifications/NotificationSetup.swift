@@ -15,6 +15,10 @@ enum NotificationSettingsOptions: FlagTable {
       """,
       valueName: "recipient", clearFlag: "no-operators"),
     FlagRow(
+      "weekly_summary", "weekly-summary",
+      "Send the operators a summary now and every seven days, which also proves that email arrives."
+    ),
+    FlagRow(
       "smtp_url", "smtp", "The mail server: smtp://HOST[:PORT] with STARTTLS, or smtps://HOST.",
       valueName: "url"),
     FlagRow("sender", "from", "The sender address of emails.", valueName: "address"),
@@ -87,7 +91,8 @@ struct NotificationSetup: ClusterCommand {
 
       Examples:
         clusterctl notification setup --smtp smtp://localhost \\
-          --from carillon@example.org --operators ops@example.org
+          --from carillon@example.org --operators ops@example.org \\
+          --weekly-summary
         clusterctl notification setup --smtp-user carillon \\
           --smtp-password-file password.txt
         clusterctl notification setup --allow hooks.slack.com
@@ -198,6 +203,7 @@ extension NoticeSettings {
         "operators": operators.isEmpty
           ? "the channels with --all-jobs, if any (set with --operators)"
           : operators.joined(separator: ", "),
+        "summary": weeklySummary ? summaryText : "none (turn on with --weekly-summary)",
         "mail server": smtpUrl.isEmpty ? "none (emails wait until one is set)" : server,
         "from": sender,
         "mail domain": mailDomain,
@@ -215,6 +221,11 @@ extension NoticeSettings {
           : "\(heartbeatTarget), every \(DurationText.exact(heartbeatInterval ?? .minutes(1)))",
         "last sent": heartbeatTarget.isEmpty ? "" : heartbeatStatus,
       ])
+  }
+
+  private var summaryText: String {
+    summaryTime.map { "weekly, next at \(TimeText.utc($0 + .hours(7 * 24)))" }
+      ?? "weekly, not sent yet"
   }
 
   private var heartbeatStatus: String {

@@ -181,7 +181,7 @@ void   carillon__v1__delete_silence_request__init
   static const Carillon__V1__DeleteSilenceRequest init_value = CARILLON__V1__DELETE_SILENCE_REQUEST__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[21] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descriptors[23] =
 {
   {
     "version",
@@ -424,6 +424,30 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_settings__field_descr
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "weekly_summary",
+    27,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, weekly_summary),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "summary_time",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeSettings, summary_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "deleted_channels",
     40,
     PROTOBUF_C_LABEL_REPEATED,
@@ -440,7 +464,7 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   8,   /* field[8] = allow_plaintext */
   5,   /* field[5] = allowed_hosts */
   6,   /* field[6] = console_url */
-  20,   /* field[20] = deleted_channels */
+  22,   /* field[22] = deleted_channels */
   7,   /* field[7] = digest_window */
   17,   /* field[17] = heartbeat_error */
   15,   /* field[15] = heartbeat_interval */
@@ -455,16 +479,18 @@ static const unsigned carillon__v1__notice_settings__field_indices_by_name[] = {
   4,   /* field[4] = smtp_password_secret */
   1,   /* field[1] = smtp_url */
   3,   /* field[3] = smtp_user */
+  21,   /* field[21] = summary_time */
   11,   /* field[11] = timeout */
   9,   /* field[9] = trusted_certificates */
   0,   /* field[0] = version */
+  20,   /* field[20] = weekly_summary */
 };
 static const ProtobufCIntRange carillon__v1__notice_settings__number_ranges[3 + 1] =
 {
   { 3, 0 },
   { 20, 13 },
-  { 40, 20 },
-  { 0, 21 }
+  { 40, 22 },
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
 {
@@ -474,7 +500,7 @@ const ProtobufCMessageDescriptor carillon__v1__notice_settings__descriptor =
   "Carillon__V1__NoticeSettings",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeSettings),
-  21,
+  23,
   carillon__v1__notice_settings__field_descriptors,
   carillon__v1__notice_settings__field_indices_by_name,
   3,  carillon__v1__notice_settings__number_ranges,
@@ -951,7 +977,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
   carillon__v1__job_notice__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[28] =
+static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[29] =
 {
   {
     "id",
@@ -1289,6 +1315,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "summary",
+    31,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, summary),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   8,   /* field[8] = attempt */
@@ -1317,6 +1355,7 @@ static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   16,   /* field[16] = reminder */
   25,   /* field[25] = shortened */
   18,   /* field[18] = state */
+  28,   /* field[28] = summary */
   4,   /* field[4] = time */
   20,   /* field[20] = tries */
 };
@@ -1324,7 +1363,7 @@ static const ProtobufCIntRange carillon__v1__job_notice__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 20, 17 },
-  { 0, 28 }
+  { 0, 29 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
 {
@@ -1334,14 +1373,14 @@ const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
   "Carillon__V1__JobNotice",
   "carillon.v1",
   sizeof(Carillon__V1__JobNotice),
-  28,
+  29,
   carillon__v1__job_notice__field_descriptors,
   carillon__v1__job_notice__field_indices_by_name,
   2,  carillon__v1__job_notice__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_notice__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__notice_incident__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__notice_incident__field_descriptors[13] =
 {
   {
     "id",
@@ -1451,22 +1490,74 @@ static const ProtobufCFieldDescriptor carillon__v1__notice_incident__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "new_output",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, new_output),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ended_acknowledgement",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, ended_acknowledgement),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "threatened_jobs",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__NoticeIncident, n_threatened_jobs),
+    offsetof(Carillon__V1__NoticeIncident, threatened_jobs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cluster",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NoticeIncident, cluster),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notice_incident__field_indices_by_name[] = {
   7,   /* field[7] = after_silence */
+  12,   /* field[12] = cluster */
+  10,   /* field[10] = ended_acknowledgement */
   4,   /* field[4] = finding */
   3,   /* field[3] = flapping */
   0,   /* field[0] = id */
   2,   /* field[2] = job_count */
+  9,   /* field[9] = new_output */
   5,   /* field[5] = next_step */
   8,   /* field[8] = paused_schedule */
   6,   /* field[6] = severe */
   1,   /* field[1] = start_time */
+  11,   /* field[11] = threatened_jobs */
 };
 static const ProtobufCIntRange carillon__v1__notice_incident__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notice_incident__descriptor =
 {
@@ -1476,7 +1567,7 @@ const ProtobufCMessageDescriptor carillon__v1__notice_incident__descriptor =
   "Carillon__V1__NoticeIncident",
   "carillon.v1",
   sizeof(Carillon__V1__NoticeIncident),
-  9,
+  13,
   carillon__v1__notice_incident__field_descriptors,
   carillon__v1__notice_incident__field_indices_by_name,
   1,  carillon__v1__notice_incident__number_ranges,

@@ -1971,7 +1971,7 @@ const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor =
   (ProtobufCMessageInit) carillon__v1__masking_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[10] =
+static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[11] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED", 0 },
   { "FAILED", "CARILLON__V1__NOTIFY_POLICY__KIND__FAILED", 1 },
@@ -1983,11 +1983,12 @@ static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_b
   { "OUTPUT", "CARILLON__V1__NOTIFY_POLICY__KIND__OUTPUT", 7 },
   { "WORKER_LOST", "CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST", 8 },
   { "CLUSTER", "CARILLON__V1__NOTIFY_POLICY__KIND__CLUSTER", 9 },
+  { "SUMMARY", "CARILLON__V1__NOTIFY_POLICY__KIND__SUMMARY", 10 },
 };
 static const ProtobufCIntRange carillon__v1__notify_policy__kind__value_ranges[] = {
-{0, 0},{0, 10}
+{0, 0},{0, 11}
 };
-static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[10] =
+static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[11] =
 {
   { "APPROVAL_WANTED", 6 },
   { "CLUSTER", 9 },
@@ -1998,6 +1999,7 @@ static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_val
   { "OUTPUT", 7 },
   { "RAN_TOO_LONG", 3 },
   { "RECOVERED", 2 },
+  { "SUMMARY", 10 },
   { "WORKER_LOST", 8 },
 };
 const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
@@ -2007,9 +2009,9 @@ const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
   "Kind",
   "Carillon__V1__NotifyPolicy__Kind",
   "carillon.v1",
-  10,
+  11,
   carillon__v1__notify_policy__kind__enum_values_by_number,
-  10,
+  11,
   carillon__v1__notify_policy__kind__enum_values_by_name,
   1,
   carillon__v1__notify_policy__kind__value_ranges,

@@ -101,10 +101,12 @@ struct  Carillon__V1__NoticeSettings
   ProtobufCBinaryData heartbeat_withheld_reason;
   size_t n_operators;
   ProtobufCBinaryData *operators;
+  protobuf_c_boolean weekly_summary;
+  Google__Protobuf__Timestamp *summary_time;
 };
 #define CARILLON__V1__NOTICE_SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_settings__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, NULL, 0, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0,NULL, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, NULL }
 
 
 struct  Carillon__V1__NoticeChannel__HeadersEntry
@@ -197,10 +199,11 @@ struct  Carillon__V1__JobNotice
   protobuf_c_boolean shortened;
   Carillon__V1__ExecutionChanges *changes;
   Carillon__V1__NoticeIncident *incident;
+  ProtobufCBinaryData summary;
 };
 #define CARILLON__V1__JOB_NOTICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_notice__descriptor) \
-    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL}, 0, NULL, NULL }
+    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL}, 0, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__NoticeIncident
@@ -215,10 +218,15 @@ struct  Carillon__V1__NoticeIncident
   protobuf_c_boolean severe;
   protobuf_c_boolean after_silence;
   ProtobufCBinaryData paused_schedule;
+  ProtobufCBinaryData new_output;
+  protobuf_c_boolean ended_acknowledgement;
+  size_t n_threatened_jobs;
+  ProtobufCBinaryData *threatened_jobs;
+  ProtobufCBinaryData cluster;
 };
 #define CARILLON__V1__NOTICE_INCIDENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notice_incident__descriptor) \
-    , {0,NULL}, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, {0,NULL} }
+    , {0,NULL}, NULL, 0, 0, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, 0, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__GetNoticeSettingsRequest

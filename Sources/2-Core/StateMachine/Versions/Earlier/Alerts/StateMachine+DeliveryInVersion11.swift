@@ -1,41 +1,8 @@
 import Messages
 import Units
 
-/// A current problem of a job or of the cluster.
-struct IncidentAlert {
-  var notification: JobNotice
-  var incident: IncidentID
-  var topic: UInt64 = 0
-  var recipients: [String]
-  /// Nil if the incident's ID says all that is known about the cause.
-  var cause: AlertCause?
-  /// Whether the problem follows from another one, so that it is not urgent even if it is new.
-  var isExplained = false
-  /// Whether the problem has just begun, or begun again.
-  var isNew = false
-  /// Whether the problem is announced like a new cause, even if its cause is known.
-  var isUrgent = false
-  var isRepeated = true
-  var isSilenced = false
-  /// Whether the next run can escape the silence by failing on another host.
-  var canLeaveSilence = false
-  /// When the cause began. Only a finding that was absent for at least a day sets it.
-  var causeStart: Instant?
-}
-
-/// The recipients and reminder settings of a job or a finding.
-struct AlertAudience {
-  var all: [String]
-  var ofRecovery: [String]
-  /// The recipients who are subscribed to nothing but recoveries.
-  var ofRecoveryOnly: [String] = []
-  var sendsReminders = true
-  var remindEvery: TimeSpan?
-}
-
-/// Decides which notifications are queued, from machine version 11 on. A notification that may not be
-/// sent yet is not queued at all. Instead, its source is checked again when the thread allows another
-/// message, so that the message describes the state at that time.
+/// Decides inside apply which notifications are queued, as machine version 11 does. This code is frozen.
+/// `AlertPlanner` has replaced it.
 extension StateMachine {
   /// Compares a source's current alerts with what each recipient has been sent, and queues what is due.
   /// Returns the time of the next check.
@@ -75,75 +42,6 @@ extension StateMachine {
     next = min(next, expireDeliveries(in: &source))
     store(source, of: id, &output)
     return next
-  }
-
-  /// Stores a source, and releases the recoveries that have been waiting for it.
-  mutating func store(_ source: AlertSource, of id: RecordID, _ output: inout ApplyOutput) {
-    for thread in notificationState.incidents.set(source, of: id, at: time, &output) {
-      notificationState.incidents.update(thread: thread, &output) { [time] in $0.resolved = time }
-      // The recoveries of a flapping thread wait for another day, and their timers fire before then.
-      if notificationState.incidents.threads[thread]?.isFlapping == true { continue }
-      checkSoon(sources: notificationState.incidents.heldByThread[thread], &output)
-    }
-  }
-
-  mutating func checkSoon(sources: some Sequence<RecordID>, _ output: inout ApplyOutput) {
-    for id in sources.sorted() {
-      var watch = notificationState.watches[id]
-      watch.nextCheck = min(watch.nextCheck, time)
-      notificationState.watches.set(watch, of: id, &output)
-    }
-  }
-
-  /// Counts a message that has just been sealed, once for each incident in it.
-  mutating func countMessage(to recipient: String, _ output: inout ApplyOutput) {
-    let serials = notificationState.outboxes.byRecipient[recipient]?.sending ?? []
-    let keys = serials.compactMap { notificationState.outboxes.notifications[$0] }.compactMap {
-      notification in
-      notification.incident.map {
-        thread(of: IncidentID($0.id), job: notification.job, for: recipient).key
-      }
-    }
-    for key in Set(keys).sorted() {
-      notificationState.incidents.update(thread: key, &output) { [time] in
-        ($0.messages, $0.lastMessage, $0.isCollecting) = ($0.messages + 1, time, false)
-      }
-    }
-  }
-
-  /// Takes back the unsent messages that have only reminders, which a wrong time may have made due. The
-  /// next check of their sources queues those that really are.
-  mutating func withdrawReminders(_ output: inout ApplyOutput) {
-    let waiting = notificationState.outboxes.notifications.filter {
-      $1.state == .waiting && $1.incident != nil
-    }
-    let byThread = Dictionary(grouping: waiting) {
-      thread(of: IncidentID($1.incident?.id ?? ""), job: $1.job, for: $1.recipient).key
-    }
-    for (key, notifications) in byThread.sorted(by: { $0.key < $1.key }) {
-      guard notifications.allSatisfy(\.value.reminder),
-        let last = notificationState.incidents.threads[key]?.lastMessage, last > .epoch
-      else { continue }
-      for serial in notifications.map(\.key).sorted() {
-        notificationState.outboxes.withdraw(serial, &output)
-      }
-      notificationState.incidents.update(thread: key, &output) { $0.isCollecting = false }
-      for id in notificationState.incidents.unresolvedByThread[key].sorted() {
-        guard var source = notificationState.incidents.sources[id] else { continue }
-        for (index, delivery) in source.deliveries.enumerated() where delivery.thread == key {
-          source.deliveries[index].sent = min(delivery.sent, last)
-        }
-        store(source, of: id, &output)
-      }
-    }
-  }
-
-  /// A pager opens and resolves its alerts by job, so it has a thread for each job, whatever the cause.
-  private func thread(of incident: IncidentID, job: String, for recipient: String)
-    -> (key: UInt64, isShared: Bool)
-  {
-    let id = !job.isEmpty && sendsSeparately(to: recipient) ? IncidentID(.job, job) : incident
-    return (Hash128(of: Bytes("\(recipient) \(id.text)".utf8)).low, id.kind != .job)
   }
 
   // MARK: Problems
@@ -188,7 +86,7 @@ extension StateMachine {
     {
       delivery.need = .urgent
       if delivery.phase == .closed || !thread.isCollecting {
-        thread.isFlapping = !mutations.contains(.announcesEveryFlap)
+        thread.isFlapping = true
       }
     }
     // The earlier messages about an outage let the recipient expect that the work would only be late.
@@ -238,8 +136,7 @@ extension StateMachine {
     guard due <= time else { return due }
     var notification = alert.notification
     notification.reminder = delivery.need == .reminder
-    let isOmitted = mutations.contains(.notifiesOnce) && !alert.isNew
-    if alert.recipients.contains(delivery.recipient), !isOmitted {
+    if alert.recipients.contains(delivery.recipient) {
       queue(notification, for: delivery, &output)
     }
     if delivery.need == .urgent || delivery.need == .afterSilence {
@@ -259,7 +156,7 @@ extension StateMachine {
     let thread = notificationState.incidents.threads[delivery.thread] ?? AlertThread()
     switch delivery.need {
     case .urgent, .afterSilence: return time
-    case .update:
+    case .update, .news:
       // Whoever acknowledged the incident could not know which other jobs it would affect.
       let isKnown =
         source.finding != nil
@@ -275,10 +172,6 @@ extension StateMachine {
       // Counting from the last message makes the reminders of all jobs due together.
       return max(sent, thread.lastMessage) + AlertThread.day
     }
-  }
-
-  func isAcknowledged(_ delivery: AlertDelivery) -> Bool {
-    delivery.incident.flatMap { notificationState.incidents.states[$0.key]?.acknowledgement } != nil
   }
 
   private mutating func queue(
@@ -355,7 +248,7 @@ extension StateMachine {
 
   /// Sends the held recoveries of a job that is being removed, and resolves its alerts in pagers,
   /// because no run can do so any more. A one-off job is removed as soon as it has failed.
-  mutating func closeAlerts(ofRemoved job: Int32, _ output: inout ApplyOutput) {
+  mutating func closeAlertsInVersion11(ofRemoved job: Int32, _ output: inout ApplyOutput) {
     guard let source = notificationState.incidents.sources[jobs[job: job].id], !isOneOff(job: job),
       let policy = notifyPolicy(of: job)
     else { return }
@@ -414,5 +307,38 @@ extension StateMachine {
     source.deliveries = kept
     if !kept.contains(where: { $0.phase == .recovering }) { source.recovery = nil }
     return next
+  }
+}
+
+extension AlertThread {
+  /// How long the further jobs of a shared incident are collected for its second message.
+  private static let updateDelay = TimeSpan.hours(1)
+  /// How long a recovery waits at least for those of the incident's other jobs.
+  private static let recoveryDelay = TimeSpan.minutes(15)
+  /// A problem that was announced more recently than this is not repeated beside the news of other jobs.
+  private static let repeatDelay = TimeSpan.hours(2)
+
+  /// When more news about a known cause may be sent. Of the first day's three messages, the last is
+  /// reserved for the recovery.
+  fileprivate var nextUpdate: Instant {
+    if messages == 0 || isCollecting { return .epoch }
+    if messages > 1 { return lastMessage + AlertThread.day }
+    return isShared ? lastMessage + AlertThread.updateDelay : .epoch
+  }
+
+  /// Returns whether the message that is being collected must repeat a problem last announced at `sent`.
+  /// Every message postpones the reminders by a day, so it has to take their place.
+  fileprivate func mustRepeat(sent: Instant, at time: Instant) -> Bool {
+    isShared && isCollecting && sent <= lastMessage && sent + AlertThread.repeatDelay <= time
+  }
+
+  /// Returns when the recovery from a problem that ended at `end` may be sent.
+  ///
+  /// - Parameter isLast: whether the thread has no unresolved problem left.
+  fileprivate func recoveryTime(after end: Instant, isLast: Bool) -> Instant {
+    if messages == 0 { return end }
+    // Counting from `resolved` makes the recoveries of all jobs due together.
+    if isLast { return isFlapping ? max(end, resolved) + AlertThread.day : end }
+    return max(end + (isFlapping ? AlertThread.day : AlertThread.recoveryDelay), nextUpdate)
   }
 }

@@ -1,11 +1,11 @@
 import Messages
 import Units
 
-/// Turns a job's problems into the alerts of incidents, from machine version 11 on.
+/// Turns problems into alerts, as machine version 11 does. This code is frozen.
 extension StateMachine {
   /// Publishes the events of new problems, which nothing limits or silences, and queues the
   /// notifications that are due. Returns the time of the next check.
-  mutating func report(
+  mutating func reportInVersion11(
     _ due: [JobProblem], among all: [JobProblem], of job: Int32, _ policy: NotifyPolicy,
     after ended: LiveExecution?, _ output: inout ApplyOutput
   ) -> Instant {
@@ -89,7 +89,9 @@ extension StateMachine {
   }
 
   /// Records all hosts or steps that have failed, because an alert describes only the first of them.
-  mutating func noteFailedMembers(of flow: FlowEnd, job: Int32, _ output: inout ApplyOutput) {
+  mutating func noteFailedMembersInVersion11(
+    of flow: FlowEnd, job: Int32, _ output: inout ApplyOutput
+  ) {
     guard flow.kind == .hosts || flow.kind == .steps else { return }
     let failed = flow.failed.filter { flow.kind == .steps || silenceEnd(host: $0) == nil }
     noteFailures(failed, in: IncidentID(.job, jobs[job: job].name), &output)
@@ -97,7 +99,7 @@ extension StateMachine {
 
   /// Records a completed run that has ended some of the job's alerts, and sends the recoveries that are
   /// due.
-  mutating func recover(
+  mutating func recoverInVersion11(
     _ job: Int32, with notification: JobNotice, _ policy: NotifyPolicy, _ output: inout ApplyOutput
   ) {
     let id = jobs[job: job].id
@@ -109,33 +111,71 @@ extension StateMachine {
     checkHealth(of: job, policy, &output)
   }
 
-  /// Takes over the alerts that are open at the upgrade, so that they are not announced again, but are
-  /// repeated and followed by their recovery. O(jobs).
-  mutating func inheritAlerts(_ output: inout ApplyOutput) {
-    for job in jobs.order {
-      let id = jobs[job: job].id
-      var (watch, source) = (notificationState.watches[id], AlertSource())
-      guard !watch.alerts.isEmpty || !watch.lapsed.isEmpty, let policy = notifyPolicy(of: job)
-      else { continue }
-      let sent =
-        policy.remindEvery == nil || watch.lastNotified == .epoch ? time : watch.lastNotified
-      for kind in watch.alerts + watch.lapsed.filter({ !watch.alerts.contains($0) }) {
-        let isOpen = watch.alerts.contains(kind)
-        // The recipients are not recorded for a lapsed alert, or before machine version 10.
-        let known = watch.notified.filter { $0.kind == kind }.map(\.recipient)
-        let others = recipients(of: job, policy) {
-          $0.alerts == [.recovered]
-            || (!isOpen || watch.lastNotified == .epoch) && $0.includes(kind)
-        }
-        source.deliveries += Set(known + others).sorted().map {
-          AlertDelivery(
-            recipient: $0, kind: kind, phase: isOpen ? .inherited : .lapsed, need: .reminder,
-            sent: sent, ended: time)
-        }
-      }
-      (watch.notified, watch.lastNotified, watch.nextCheck) = ([], .epoch, time)
-      notificationState.watches.set(watch, of: id, &output)
-      store(source, of: id, &output)
+  /// Records what is failing in an incident. An acknowledgement covers only the failures that were
+  /// known when it was given, so any other failure withdraws it.
+  mutating func noteFailures(_ labels: [String], in id: IncidentID, _ output: inout ApplyOutput) {
+    guard var state = notificationState.incidents.states[id.key] else { return }
+    let added = labels.suffix(IncidentState.maxFailures / 2).filter { label in
+      !state.failures.contains { $0.utf8.elementsEqual(label.utf8) }
     }
+    guard !added.isEmpty else { return }
+    if state.acknowledgement != nil {
+      checkSoon(sources: notificationState.incidents.byIncident[id.key], &output)
+    }
+    state.failures = Array((state.failures + added).suffix(IncidentState.maxFailures))
+    state.acknowledgement = nil
+    notificationState.incidents.set(state, &output)
+  }
+
+  /// Opens a finding, or replaces its text. An open finding is announced again when it first becomes
+  /// severe.
+  mutating func raiseInVersion11(_ finding: ClusterFinding, _ output: inout ApplyOutput) {
+    let id = IncidentID(finding.key)
+    var source = notificationState.incidents.sources[id.findingID] ?? AlertSource()
+    let isWorse = finding.isSevere && source.finding?.isSevere == false
+    let start = source.finding == nil ? time : nil
+    (source.finding, source.open) = (finding, [id])
+    store(source, of: id.findingID, &output)
+    if finding.check == "notices" {
+      let blocked = notificationStatistics.blocked.map(\.recipient).filter {
+        notificationState.route(to: $0) == finding.subject
+      }
+      noteFailures(blocked, in: id, &output)
+      for recipient in blocked { escalateAlerts(of: recipient, &output) }
+    }
+    checkInVersion11(finding, isWorse: isWorse, start: start, &output)
+  }
+
+  mutating func endFindingInVersion11(key: String, _ output: inout ApplyOutput) {
+    let id = IncidentID(key).findingID
+    guard let finding = notificationState.incidents.openFindings[id],
+      var source = notificationState.incidents.sources[id]
+    else { return }
+    source.open = []
+    source.recover(with: notification(.recovered, about: finding), lasting: [], at: time)
+    store(source, of: id, &output)
+    checkInVersion11(finding, &output)
+  }
+
+  /// Sends the notifications that are due for an open or ended finding, and sets its timer.
+  mutating func checkInVersion11(
+    _ finding: ClusterFinding, isWorse: Bool = false, start: Instant? = nil,
+    _ output: inout ApplyOutput
+  ) {
+    let (id, operators) = (IncidentID(finding.key), notificationState.recipients(of: finding))
+    // An alert about a broken channel skips that channel, where it would arrive after the repair.
+    let reachable = operators.filter {
+      finding.check != "notices" || notificationState.route(to: $0) != finding.subject
+        || !isRetrying($0)
+    }
+    let alert = IncidentAlert(
+      notification: notification(.cluster, about: finding), incident: id, recipients: reachable,
+      cause: finding.isSevere ? AlertCause("severe") : nil, isExplained: !isWorse,
+      isSilenced: silenceEnd(host: finding.host) != nil, causeStart: start)
+    let next = deliver(
+      notificationState.incidents.openFindings[id.findingID] == nil ? [] : [alert],
+      of: id.findingID,
+      to: AlertAudience(all: operators, ofRecovery: operators), &output)
+    notificationState.watches.set(JobWatch(nextCheck: next), of: id.findingID, &output)
   }
 }
