@@ -28,6 +28,22 @@ enum CommandTitle {
     return passwords.isEmpty ? words : words.prefix(1).filter { !passwords.contains($0) }
   }
 
+  /// Returns better words for a command whose program `words` cannot find, and which it would name after
+  /// a mere prelude such as `sleep`. A variable's name stands for its value, which may be a password.
+  static func substitute(for command: String, description: String) -> [String]? {
+    let commands = ShellText(command).commands
+    guard title(ofAny: commands, depth: 0) == nil, CommandPasswords.find(in: command).isEmpty
+    else { return nil }
+    let plain = commands.map { words in
+      words.filter { !$0.hasPrefix("$(") && !$0.hasPrefix("`") }.map { word in
+        guard let match = word.prefixMatch(of: /\$\{?(\w+)\}?/) else { return word }
+        return match.1.lowercased() + word[match.range.upperBound...]
+      }
+    }
+    return title(ofAny: plain, depth: 0)
+      ?? (description.isEmpty ? nil : Array(description.words.prefix(4)))
+  }
+
   private static func title(ofAny commands: [[String]], depth: Int) -> [String]? {
     commands.lazy.compactMap { title(of: $0[...], depth: depth) }.first
   }

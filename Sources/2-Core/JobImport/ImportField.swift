@@ -71,6 +71,7 @@ extension ImportField<Job> {
     Self("schedule", \.schedule, .removes) { $0 },
     Self("zone", \.zone, .removes) { $0.isEmpty ? "UTC" : $0 },
     Self("at_boot", \.atBoot, .removes) { flag($0) },
+    Self("order_group", \.orderGroup, .usual) { $0 },
     Self("timeouts.start_within", \.timeouts.filled.startWithin, .removes) { duration($0) },
   ]
 
@@ -132,6 +133,9 @@ extension ImportField<Schedule> {
     Self("catch_up_window", \.catchUpWindow, .keeps) { duration($0) },
     Self("jitter", \.jitter, .usual) { duration($0) },
     Self("spread", \.spread, .usual) { duration($0) },
+    Self("exclusions", \.exclusions, .usual) {
+      $0.map { "\($0.cron) \($0.zone)" }.joined(separator: ", ")
+    },
   ]
 }
 

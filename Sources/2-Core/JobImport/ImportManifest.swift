@@ -50,7 +50,8 @@ public enum ImportManifest {
       "user": text(job.user), "directory": text(job.directory), "environment": map(job.environment),
       "schedule": text(one.schedules.isEmpty ? job.schedule : nil), "timezone": text(job.zone),
       "schedules": list(one.schedules.compactMap(schedule)), "atBoot": flag(job.atBoot),
-      "placement": placement, "queue": text(job.queue), "notify": notify,
+      "orderGroup": text(job.orderGroup), "placement": placement, "queue": text(job.queue),
+      "notify": notify,
       "retries": number(job.retry?.retries ?? 0), "retry": retry,
       "timeout": duration(job.timeouts?.attempt), "killGrace": duration(job.timeouts?.killGrace),
       "startWithin": duration(job.timeouts?.startWithin),
@@ -70,6 +71,10 @@ public enum ImportManifest {
       "catchUp": text(schedule.catchUp == .nothing ? "nothing" : nil),
       "catchUpWindow": duration(schedule.catchUpWindow), "jitter": duration(schedule.jitter),
       "spread": duration(schedule.spread),
+      "exclusions": list(
+        schedule.exclusions.compactMap {
+          object(["cron": text($0.cron), "span": duration($0.span), "timezone": text($0.zone)])
+        }),
     ])
   }
 

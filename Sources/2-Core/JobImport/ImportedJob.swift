@@ -36,7 +36,10 @@ public struct ImportedJob: Sendable {
   struct Line: Sendable {
     /// The file's name, without its directory.
     var file: String
+    /// The words by which an edited line is matched, which must not change between releases, and those
+    /// after which a new job is named.
     var titleWords: [String]
+    var nameWords: [String]
     /// The command as Debian's cron parses it, so that a line has the same identity in every
     /// flavor.
     var command: String
@@ -61,7 +64,7 @@ public struct ImportedJob: Sendable {
     let words: String
     if let line {
       identity = Self.identity(user: job.user, input: job.input, command: line.command)
-      words = JobName.slug(line.titleWords.joined(separator: " "))
+      words = JobName.slug(line.nameWords.joined(separator: " "))
     } else {
       let (timer, unit) = (job.name.dropFirst(options.namePrefix.count), place.dropLast(6))
       identity = ImportRecord.longHash(String(timer))

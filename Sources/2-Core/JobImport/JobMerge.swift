@@ -7,6 +7,8 @@ public struct JobMerge: Sendable {
   public struct Options: Sendable {
     /// False below machine version 10, which has no records and none of the newer defaults.
     public var hasRecords = true
+    /// False below machine version 12.
+    public var hasOrderGroups = true
     /// Whether to replace operators' edits with the imported values.
     public var overwrites = false
     /// Whether to apply the current defaults to jobs that earlier releases imported.
@@ -75,6 +77,10 @@ public struct JobMerge: Sendable {
         keepingOutput: options.hasRecords && result.options.mailsOutput == true)
     }
     if !options.hasRecords { one.job.successExitCodes = [] }
+    // A job that was imported without an order group keeps its meaning.
+    let wantsOrder =
+      one.match == nil || base?.entries["order_group"] != nil || options.updatesDefaults
+    if !wantsOrder || !options.hasOrderGroups || !options.hasRecords { one.job.orderGroup = "" }
     job = one.match ?? one.job
     hasEarlierDefaults =
       isEarlier

@@ -3,6 +3,10 @@
 struct ShellText {
   /// The words of each simple command, without quotes and redirections. Expansions stay as written.
   private(set) var commands: [[String]] = []
+  /// Whether a command is started with `&`, and whether such a command keeps the line's output open.
+  private(set) var background = (exists: false, hasOutput: false)
+  /// The descriptors that the current command redirects.
+  private var redirected: Set<Int> = []
   private var words: [String] = []
   private var word: String?
   private var isRedirected = false
@@ -27,11 +31,17 @@ struct ShellText {
         rest = rest.drop { $0 != "\n" }
       } else if scalar == ">" || scalar == "<" || scalar == "&" && rest.first == ">" {
         // A number right before the operator is a file descriptor.
+        if scalar != "<" { redirected.formUnion(scalar == "&" ? [1, 2] : [word?.number ?? 1]) }
         if word?.number != nil { word = nil }
         endWord()
         rest = rest.drop { $0 == ">" || $0 == "<" || $0 == "&" }
         isRedirected = true
       } else if ";&|()\n".unicodeScalars.contains(scalar) {
+        if rest.first == "&", scalar == "&" || scalar == "|" {
+          rest.removeFirst()
+        } else if scalar == "&" {
+          background = (true, background.hasOutput || !redirected.isSuperset(of: [1, 2]))
+        }
         endCommand()
       } else if scalar.isBlank {
         endWord()
@@ -68,6 +78,6 @@ struct ShellText {
   private mutating func endCommand() {
     endWord()
     if !words.isEmpty { commands.append(words) }
-    (words, isRedirected) = ([], false)
+    (words, isRedirected, redirected) = ([], false, [])
   }
 }

@@ -65,6 +65,7 @@ extension ManifestSource {
     "handler.mayMove": .flag,
     "handler.name": .text,
     "handler.notify": .object("notify"),
+    "handler.orderGroup": .text,
     "handler.payloadSchema": .json,
     "handler.placement": .object("placement"),
     "handler.pools": .object("claim"),

@@ -29,7 +29,7 @@ struct CrontabTests {
   @Test(arguments: [
     ("0 0 12 * * ? * x", "extra time field"), ("0 0 1 * * MON x", "extra time field"),
     ("61 * * * * x", "out of range"),
-    ("0 0 30 2 * x", "never matches"), ("0 22-2 * * * x", "ends before it starts"),
+    ("0 22-2 * * * x", "ends before it starts"),
     ("@manually x", "dkron"),
     ("* * * * *", "no command"), ("@daily #!x", "no command"), ("hello", "expected either"),
     ("0\u{A0}1 * * * x", "U+00A0"), ("export A=1", "export"), ("A='b", "quote"),
@@ -159,5 +159,29 @@ struct CrontabTests {
       let result = Import(crontab: String(String.UnicodeScalarView(line)), .system)
       #expect(result.jobs.count == (result.says("line 1: not imported") ? 0 : 1), "\(line)")
     }
+  }
+
+  @Test func dateThatNeverOccursSwitchesALineOff() {
+    let result = Import(crontab: "@daily a\n0 0 31 2 * b")
+    #expect(result.all.map(\.command) == ["a"] && result.skippedCount == 0)
+    #expect(result.says("line 2: the line is switched off"))
+  }
+
+  @Test func lineThatYieldsToAnacronIsNamed() {
+    let line = "25 6 * * * test -x /usr/sbin/anacron || run-parts --report /etc/cron.daily"
+    #expect(Import(crontab: line).says("succeeds without doing anything"))
+  }
+
+  @Test(arguments: [
+    ("@daily a &", true, "still mailed"), ("@daily (a >log &) # b", true, "still mailed"),
+    ("@daily a >log 2>&1 & b &", true, "still mailed"),
+    ("@daily a >>log 2>&1 &", false, "succeeds at once"),
+    ("@reboot a &", false, "output is lost"), ("@hourly pgrep a || a &", false, "output is lost"),
+    ("@daily a 2>&1 && b |& c 'd &' \\& # &", false, ""),
+  ])
+  func runWaitsForTheOutputOfABackgroundCommand(_ line: String, _ waits: Bool, _ warning: String) {
+    let result = Import(crontab: line)
+    #expect(result.all.map { [$0.waitForBackground, $0.keepBackground] } == [[waits, !waits]])
+    #expect(warning.isEmpty ? !result.says("background") : result.says(warning))
   }
 }

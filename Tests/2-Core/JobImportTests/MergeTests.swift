@@ -88,7 +88,7 @@ struct MergeTests {
     #expect(
       outcomes(cluster.load(Self.backup)) == [
         "command EDIT_KEPT", "placement.required EDIT_KEPT", "background CHANGED",
-        "notify.to CHANGED",
+        "order_group CHANGED", "notify.to CHANGED",
         "notify.on CHANGED",
       ])
     cluster.options.updatesDefaults = false
@@ -172,7 +172,8 @@ struct MergeTests {
     #expect(copying.load("@daily a", host: "db2").map(\.job.name) == ["db2-a"])
     #expect(copying.warnings.contains("clusterctl import move db1-user-ada --on db2"))
     for index in 0...1 { cluster.jobs[index].placement?.required = "host = db2" }
-    #expect(outcomes(cluster.load("@daily a", host: "db2")) == ["set CHANGED"])
+    #expect(
+      outcomes(cluster.load("@daily a", host: "db2")) == ["order_group CHANGED", "set CHANGED"])
     #expect(cluster.jobs.count == 2 && cluster.warnings.contains("db1-b was moved to this host"))
   }
 
@@ -183,5 +184,16 @@ struct MergeTests {
     cluster.jobs.append(copy)
     let job = cluster.load("@hourly a")[0].job
     #expect(job.name == "db1-a" && job.importSet == "db1-user-ada")
+  }
+
+  @Test func onlyNewJobsGetAnOrderGroupUnlessDefaultsAreUpdated() {
+    var cluster = ImportTarget()
+    func groups(_ text: String) -> [String] { cluster.load(text).map(\.job.orderGroup) }
+    cluster.options.hasOrderGroups = false
+    #expect(groups("@daily a") == [""])
+    cluster.options.hasOrderGroups = true
+    for _ in 0..<2 { #expect(groups("@daily a\n@daily b") == ["", "db1-user-ada"]) }
+    cluster.options.updatesDefaults = true
+    #expect(groups("@daily a\n@daily b") == ["db1-user-ada", "db1-user-ada"])
   }
 }

@@ -17,6 +17,8 @@ struct NameTests {
     ("su - postgres -c 'nice -n 19 pg_dump shop | gzip >/a'", "pg-dump-shop"),
     ("sudo -u www-data python3.11 -m app.jobs", "app"), ("$HOME/bin/warm-cache", "warm-cache"),
     ("curl -fsS https://example.org/Hunter2", "curl-example-org"), ("echo hello", "echo"),
+    ("sleep 5; $PHP artisan queue", "artisan-queue"), ("${BACKUP} --full", "backup-full"),
+    ("env $(cat /a.env) /opt/sync.sh", "sync"), ("$DUMP Hunter", "dump"),
     // Any of these arguments may be a password.
     ("A=hunter dump -p hunter -phunter", "dump"), ("dump Hunter2", "dump"),
     ("dump shop hunter", "dump-shop"), ("sshpass -p hunter scp a b", "scp"),
@@ -80,5 +82,12 @@ struct NameTests {
     var cluster = ImportTarget()
     cluster.load("0 1 * * * a")
     #expect(cluster.load(text, path: path).map(\.job.name) == names)
+  }
+
+  @Test func aCommentNamesALineWithoutAProgramButRenamesNoJob() {
+    var cluster = ImportTarget()
+    cluster.load("@daily env >/tmp/a")
+    let text = "# Save the environment\n@daily env >/tmp/a\n# Save it again\n@hourly env >/tmp/b"
+    #expect(cluster.load(text).map(\.job.name) == ["db1-env", "db1-save-it-again"])
   }
 }

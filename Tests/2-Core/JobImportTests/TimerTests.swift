@@ -137,4 +137,12 @@ struct TimerTests {
       #expect(result.jobs.count == (result.says("a.timer: not imported") ? 0 : 1))
     }
   }
+
+  @Test func timeThatSeveralCalendarsMatchBelongsToTheFirst() throws {
+    let entries = ["daily", "Mon 0,6:00", "12:00", "daily"].map { "OnCalendar=\($0)" }
+    let result = try Import(timer: entries.joined(separator: "\n"))
+    let first = ExclusionWindow(cron: "0 0 * * *", span: .seconds(1), zone: "Europe/Berlin")
+    #expect(result.jobs[0].schedules.map(\.exclusions) == [[], [first], []])
+    #expect(!result.says("same time"))
+  }
 }

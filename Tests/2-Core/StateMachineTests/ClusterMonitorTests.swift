@@ -62,6 +62,32 @@ import Units
     #expect(site.node.listedNotifications().map(\.kind) == [.cluster, .recovered])
   }
 
+  @Test(arguments: [false, true])
+  func deadLettersAreAnIncidentUntilSomebodyDealsWithThem(expire: Bool) throws {
+    var site = Site()
+    site.node.createConsumer { _ in }
+    site.node.publish(numbered: 0..<2)
+    site.node.reject(site.node.fetch(), final: true)
+    #expect(site.see([], rounds: 1) == 1 && site.open == ["dead-letters/c"])
+    if expire {
+      site.node.set(events: .init(count: 1))
+      site.node.publish(numbered: 0..<5, name: "other.thing")
+      site.node.leadConsumers()
+      site.node.clean()
+      try site.node.continueReloaded()
+      site.see([], rounds: 10)
+      let finding = try #require(site.node.machine.openFindings.first)
+      #expect(site.node.shownConsumer.expiredDeadLetters == 2 && site.node.deadEvents().isEmpty)
+      #expect(finding.isSevere && finding.message.contains("Retention has deleted 2 dead letters"))
+    }
+    let kind: OperationSpec.Kind = expire ? .discardEvents : .requeueEvents
+    _ = try site.node.runToEnd(OperationSpec(kind, consumer: "c", Selection(filter: "name:*")))
+    site.node.drainConsumer()
+    site.see([], rounds: 4)
+    #expect(site.open.isEmpty)
+    try site.node.expectSameAfterRestart()
+  }
+
   @Test func aNewLeaderReportsOnlyWhatHasWorsened() {
     var (site, urgent) = (Site(), expiring)
     urgent.isSevere = true

@@ -35,6 +35,13 @@ import Units
     return try #require(node.query(.getExecution, request).message(Execution.self))
   }
 
+  @Test func failureNamesTheReboot() throws {
+    var node = SingleNode()
+    close(try start(&node, onLost: .fail), &node)
+    let health = node.machine.alerts(at: node.clock).jobs.unhealthy.first?.health
+    #expect(health?.message.hasSuffix("lost its worker on h: the host rebooted.") == true)
+  }
+
   @Test(arguments: [CrashReport.Evidence.processesGone, .rebooted])
   func attemptIsLostAtOnceAndItsLeaseIsFenced(evidence: CrashReport.Evidence) throws {
     var node = SingleNode()

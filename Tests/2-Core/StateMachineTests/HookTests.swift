@@ -40,16 +40,16 @@ import Units
   }
 
   @Test mutating func repeatPublishesNothingUntilTheWindowEnds() throws {
-    let first = try once(#"{"a":1,"sent":1}"#)
+    let first = try once(#"{"a":1,"b":null,"sent":1}"#)
     try node.continueReloaded()
     node.tick(after: .seconds(59))
-    let second = try once(#"{"sent":2,"a":1}"#)
+    let second = try once(#"{"sent":2,"a":1,"b":null}"#)
     #expect(second == .init(id: first.id, offset: first.offset, duplicate: true))
     #expect(node.output.changes.isEmpty)
     let others = try [#"{"b":1}"#, #"{"a":2}"#, "[1]", "[2]", "[2]"].map { try once($0).duplicate }
     #expect(others == [false, false, false, false, true])
     node.tick(after: .seconds(1))
-    #expect(try once(#"{"a":1}"#).executions.count == 1)
+    #expect(try once(#"{"a":1,"b":null}"#).executions.count == 1)
     node.tick(after: .seconds(60))
     #expect(node.records(.hookCall).isEmpty)
     try node.expectSameAfterRestart()
@@ -63,6 +63,14 @@ import Units
     #expect(blank == [false, isOld, true])
     let identified = try [1, 2].map { try once(#"{"a":\#(value),"b":0,"n":\#($0)}"#).duplicate }
     #expect(identified == [false, true])
+  }
+
+  @Test(arguments: [UInt32(11), 12])
+  mutating func misspelledPointerDropsNoCallFromVersion12(version: UInt32) throws {
+    node = SingleNode(version: version)
+    #expect(node.listen(routes: HookTests.routes).isSuccess)
+    let found = try [1, 2, 2].map { try once(#"{"a":"push","B":\#($0)}"#).duplicate }
+    #expect(found == [false, version == 11, true])
   }
 
   /// Calls the route `r` with one header, which is selected as the leader would select it.

@@ -148,4 +148,18 @@ import Units
       .setNextDue, NextDueCommand(zones: node.machine.zones.hash, items: [item]).encoded())
     #expect(marks() == [true, false])
   }
+
+  @Test(
+    arguments: [
+      ([1, 0], nil), ([2, 0], .versionMismatch), ([0, 0], .versionMismatch),
+      ([1, 1], .versionMismatch), ([1], .fieldInvalid),
+    ] as [([UInt64], Reason?)])
+  func setOfJobsIsAppliedOnlyAtItsExpectedVersions(versions: [UInt64], reason: Reason?) {
+    var node = SingleNode()
+    _ = node.job("old")
+    let jobs = ["old", "new"].map { Job(name: $0, handler: "other") }
+    let outcome = node.send(.applyJobs, ApplyJobsRequest(jobs: jobs, expectedVersions: versions))
+    #expect(
+      outcome.reason == reason && (node.machine.jobs.slot(named: "new") == nil) == (reason != nil))
+  }
 }

@@ -193,6 +193,9 @@ JOB = {
     **JOB_REQUESTS,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),
+    "order_group": Tested(
+        "StateMachineTests/StartOrderTests.swift:lateRunStartsWhenTheEarlierOneEnds"
+    ),
     **under("target", TARGET),
     **under("retention", RETENTION),
 }
@@ -245,6 +248,9 @@ method(
         ),
         "compare_only": Tested(
             "StateMachineTests/SyncingTests.swift:checkNeedsAViewerOfEverything"
+        ),
+        "expected_versions": Tested(
+            "StateMachineTests/LostUpdateTests.swift:setOfJobsIsAppliedOnlyAtItsExpectedVersions"
         ),
         "prune": Acts(True, then=jobs),
         "owner": Acts(given={"prune": True}, then=jobs),

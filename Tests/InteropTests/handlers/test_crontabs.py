@@ -5,7 +5,7 @@ import random
 import re
 import shlex
 import socket
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 
 import real_cron
 from modules import NodeCase, ctl, write
@@ -232,6 +232,38 @@ class CrontabTests(NodeCase):
             ),
         )
         self.assertIn("run twice", str(load(etc / "crontab", "--format", "system")["warnings"]))
+
+    def test_a_set_can_be_left_to_cron_for_good_and_names_its_recipients(self):
+        write(self.folder, {"tab": "@daily a\n"})
+        command = "import crontab tab --format user --user ada --set tab".split()
+        printed = self.ctl(*command, cwd=self.folder).stdout
+        self.assertRegex(printed, r"NOTIFIES.*\n.* ada +ada +a\n")
+        self.assertIn("such as ada, also goes to the operators", printed)
+        self.ctl("import", "enable", "tab")
+        self.ctl("import", "disable", "tab", "--note", "too early")
+        self.ctl("import", "disable", "tab", "--permanent")
+        stop = self.jobs()["a"]["disabled"]
+        self.assertTrue(stop["permanent"] and stop["note"].endswith(": too early"))
+        self.assertIn("1 job enabled", self.ctl("import", "enable", "tab").stdout)
+
+    def test_a_late_run_waits_for_a_hanging_one_only_as_long_as_the_crontab_would_have(self):
+        first = datetime.now(UTC) + timedelta(seconds=4)
+        for name, command, gap in ("copy", "true", 3), ("dump", "sleep 60", 0):
+            self.api.ok("POST", "/jobs", {"name": name, "command": command, "orderGroup": "tab"})
+            when = (first + timedelta(seconds=gap)).isoformat()
+            self.api.ok("POST", "/schedules", {"job": name, "atTime": when, "lateness": "1s"})
+
+        def runs():
+            found = self.api.ok("GET", "/executions").get("executions", [])
+            return {run["job"]: run for run in found}
+
+        late = first + timedelta(seconds=4.5)
+        eventually("two late runs", lambda: len(runs()) == 2 and datetime.now(UTC) > late)
+        self.worker("w1", "--drain", 1)
+        self.assertEqual(self.ended(runs()["copy"]["id"])["state"], "COMPLETED")
+        dump, copy = (datetime.fromisoformat(runs()[job]["startTime"]) for job in ("dump", "copy"))
+        self.assertGreaterEqual((copy - dump).total_seconds(), 3)
+        self.assertEqual(runs()["dump"]["state"], "RUNNING")
 
     def test_the_pause_is_not_made_up(self):
         answer = self.load("@every 1s a\n")

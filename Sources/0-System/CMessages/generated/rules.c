@@ -2368,6 +2368,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 8, 0},
   {65535, 0, 1, 8, 0},
   {11, 0, 2, 8, 0},
+  {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 312, 4, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2691,6 +2692,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {12, 0, 1, 2, 10},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 0, 1, 0},
@@ -2882,6 +2888,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 1, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
+  {12, 0, 1, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 392, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2932,6 +2939,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -5823,6 +5832,7 @@ const char *const carillon_field_names[] = {
   "last_delivery_time",
   "lagging",
   "author",
+  "expired_dead_letters",
   NULL,
   "consumer",
   "validate_only",
@@ -6146,6 +6156,11 @@ const char *const carillon_field_names[] = {
   "reenter",
   "include_parts",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  "order_group",
+  NULL,
   "name",
   "job",
   "needs",
@@ -6337,6 +6352,7 @@ const char *const carillon_field_names[] = {
   "prune_only",
   "commit",
   "compare_only",
+  "expected_versions",
   NULL,
   "items",
   NULL,
@@ -6387,6 +6403,8 @@ const char *const carillon_field_names[] = {
   "remedy",
   "measured",
   "advisory",
+  "subject",
+  "last_loss_time",
   NULL,
   "level",
   "label",
@@ -7224,174 +7242,174 @@ const carillon_message_rule carillon_message_rules[] = {
   {2308, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
   {2311, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
   {2316, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2320, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2366, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2369, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2371, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2376, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2379, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2384, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2388, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2392, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2394, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2399, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2405, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2409, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2412, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2415, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2421, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2423, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2425, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2427, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2432, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2437, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2441, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2445, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2448, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2454, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2456, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2459, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2461, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2465, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2468, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2473, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2479, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2482, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2486, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2490, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2525, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2531, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2534, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2538, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2540, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2546, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2551, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2558, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2561, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2565, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2570, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2572, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2578, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2580, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2583, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2589, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2591, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2593, 95, 65535, 0, 0}, /* carillon.v1.Job */
-  {2688, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2718, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2734, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2738, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2741, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2744, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2749, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2752, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2755, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2758, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2760, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2767, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2772, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2781, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2786, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2811, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2816, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2819, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2822, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2830, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2835, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2840, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2845, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2848, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2853, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2865, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2880, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2882, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2888, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2893, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2896, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2900, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2914, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2919, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2922, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2930, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2934, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2936, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2939, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2945, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2951, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2953, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2955, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2958, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2963, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2986, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2994, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3001, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3005, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3018, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3023, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3031, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3033, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3038, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3047, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3049, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3054, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3058, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3061, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3066, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3071, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3075, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3078, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3081, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3088, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3095, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3136, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3167, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3198, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3208, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3208, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3213, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3216, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3218, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3221, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3224, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3229, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3233, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3239, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3242, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3245, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3247, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3249, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3251, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3265, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3285, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3293, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3297, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3300, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3308, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3310, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3331, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3334, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3336, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3341, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3344, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3349, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3353, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3355, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3357, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3361, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3365, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3370, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3373, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3377, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3382, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3384, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3388, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3435, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3441, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3446, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3449, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2320, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2367, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2370, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2372, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2389, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2393, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2395, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2400, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2406, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2410, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2413, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2416, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2422, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2424, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2426, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2428, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2433, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2438, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2442, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2446, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2449, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2455, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2457, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2460, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2462, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2466, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2469, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2474, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2480, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2483, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2487, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2491, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2526, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2532, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2535, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2539, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2541, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2547, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2552, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2559, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2562, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2566, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2571, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2573, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2579, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2581, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2584, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2590, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2592, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2594, 100, 65535, 0, 0}, /* carillon.v1.Job */
+  {2694, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2724, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2740, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2744, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2747, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2750, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2755, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2758, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2761, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2764, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2766, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2773, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2778, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2787, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2792, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2817, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2822, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2825, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2828, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2836, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2841, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2846, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2851, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2854, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2859, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2871, 16, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2887, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2889, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2895, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2900, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2903, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2907, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2921, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2926, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2929, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2939, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2943, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2945, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2948, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2954, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2960, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2962, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2964, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2967, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2972, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2995, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3003, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3010, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3014, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3027, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3032, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3040, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3042, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3047, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3056, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3058, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3063, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3067, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3070, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3075, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3080, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3084, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3087, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3090, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3097, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3104, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3145, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3176, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3207, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3217, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3217, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3222, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3225, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3227, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3230, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3233, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3238, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3242, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3248, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3251, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3254, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3256, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3258, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3260, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3274, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3294, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3299, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3302, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3306, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3309, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3314, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3317, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3319, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3340, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3343, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3345, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3350, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3353, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3358, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3362, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3364, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3366, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3370, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3374, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3379, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3382, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3386, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3391, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3393, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3397, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3444, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3450, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3450, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3455, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3458, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7796,6 +7814,7 @@ const uint16_t carillon_value_rules[] = {
   11,
   11,
   11,
+  12,
   0,
   65535,
   65535,
@@ -8272,6 +8291,7 @@ const char *const carillon_value_names[] = {
   "IMPAIRED_NODE",
   "LOCKED_OUT_AUTHOR",
   "FAILING_LOG_BUCKET",
+  "DEAD_LETTERS",
   "STEP_UNSPECIFIED",
   "EXPECTED",
   "CATCHING_UP",
@@ -8387,23 +8407,23 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {375, 4}, /* carillon.v1.ClusterMember.Transport */
   {379, 6}, /* carillon.v1.ClusterMember.Impairment */
   {385, 6}, /* carillon.v1.CertificateTerm.Use */
-  {391, 10}, /* carillon.v1.Alert.Kind */
-  {401, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {405, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {409, 4}, /* carillon.v1.Consumer.Mode */
-  {413, 3}, /* carillon.v1.Host.State */
-  {416, 6}, /* carillon.v1.Host.AwayReason */
-  {422, 3}, /* carillon.v1.Job.CleanupScope */
-  {425, 4}, /* carillon.v1.FlowStep.When */
-  {429, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {432, 8}, /* carillon.v1.JobRevision.Cause */
-  {440, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {444, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {449, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {453, 3}, /* carillon.v1.Module.State */
-  {456, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {463, 3}, /* carillon.v1.NoticeChannel.Format */
-  {466, 7}, /* carillon.v1.JobNotice.State */
+  {391, 11}, /* carillon.v1.Alert.Kind */
+  {402, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {406, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {410, 4}, /* carillon.v1.Consumer.Mode */
+  {414, 3}, /* carillon.v1.Host.State */
+  {417, 6}, /* carillon.v1.Host.AwayReason */
+  {423, 3}, /* carillon.v1.Job.CleanupScope */
+  {426, 4}, /* carillon.v1.FlowStep.When */
+  {430, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {433, 8}, /* carillon.v1.JobRevision.Cause */
+  {441, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {445, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {450, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {454, 3}, /* carillon.v1.Module.State */
+  {457, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {464, 3}, /* carillon.v1.NoticeChannel.Format */
+  {467, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8457,24 +8477,24 @@ const char *const carillon_field_deprecations[] = {
   [1999] = "A cluster has no name. Use its ID in `cluster`.",
   [2144] = "Use the time of the event `zones.updated`.",
   [2165] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2976] = "Use `Job.isolation`.",
-  [2981] = "Use `Job.labels`.",
-  [2989] = "Use `Job.description`.",
-  [3395] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3396] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3397] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3398] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3412] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3417] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3418] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3419] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3421] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3422] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3423] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3424] = "Use `retention`.",
-  [3425] = "Use `retention`.",
-  [3429] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3452] = NULL,
+  [2985] = "Use `Job.isolation`.",
+  [2990] = "Use `Job.labels`.",
+  [2998] = "Use `Job.description`.",
+  [3404] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3405] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3406] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3407] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3421] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3426] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3427] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3428] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3430] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3431] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3432] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3433] = "Use `retention`.",
+  [3434] = "Use `retention`.",
+  [3438] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3461] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -8486,5 +8506,5 @@ const char *const carillon_value_deprecations[] = {
   [356] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
   [357] = "A lost session is deleted, and the event `worker.lost` is published.",
   [368] = "A node that is not a member is not listed.",
-  [473] = NULL,
+  [474] = NULL,
 };

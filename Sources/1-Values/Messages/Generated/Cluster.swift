@@ -481,6 +481,8 @@ public struct Alert: WireMessage {
     case lockedOutAuthor
     /// Logs cannot be moved to, or deleted from, the bucket whose URL is in `subject`.
     case failingLogBucket
+    /// The consumer in `subject` has dead letters, or retention has deleted some that nobody discarded.
+    case deadLetters
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -496,6 +498,7 @@ public struct Alert: WireMessage {
       case 7: self = .impairedNode
       case 8: self = .lockedOutAuthor
       case 9: self = .failingLogBucket
+      case 10: self = .deadLetters
       default: self = .unrecognized(rawValue)
       }
     }
@@ -512,6 +515,7 @@ public struct Alert: WireMessage {
       case .impairedNode: 7
       case .lockedOutAuthor: 8
       case .failingLogBucket: 9
+      case .deadLetters: 10
       case .unrecognized(let value): value
       }
     }
@@ -528,11 +532,12 @@ public struct Alert: WireMessage {
       case .impairedNode: "IMPAIRED_NODE"
       case .lockedOutAuthor: "LOCKED_OUT_AUTHOR"
       case .failingLogBucket: "FAILING_LOG_BUCKET"
+      case .deadLetters: "DEAD_LETTERS"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode, .lockedOutAuthor, .failingLogBucket]
+    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken, .noProgress, .impairedNode, .lockedOutAuthor, .failingLogBucket, .deadLetters]
   }
 
   /// The kind of problem.

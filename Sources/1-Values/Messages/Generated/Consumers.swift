@@ -143,8 +143,11 @@ public struct Consumer: WireMessage {
   /// Output only. The principal that last chose the consumer's job or filter, and is therefore a requester
   /// of the job's runs. It is recorded only while access control is enabled.
   public var author: String = ""
+  /// Output only. The number of dead letters that retention has deleted since the last call of
+  /// DiscardDeadLetters.
+  public var expiredDeadLetters: UInt64 = 0
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false, author: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: TimeSpan? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: TimeSpan? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false, author: String = "", expiredDeadLetters: UInt64 = 0) {
     self.name = name
     self.id = id
     self.version = version
@@ -181,6 +184,7 @@ public struct Consumer: WireMessage {
     self.lastDeliveryTime = lastDeliveryTime
     self.lagging = lagging
     self.author = author
+    self.expiredDeadLetters = expiredDeadLetters
   }
 
   public init() {}
@@ -816,6 +820,7 @@ extension Consumer: @unsafe ProtobufCBacked {
     if unsafe c.pointee.last_delivery_time != nil { self.lastDeliveryTime = try unsafe Reading.instant(c.pointee.last_delivery_time, "last_delivery_time") }
     self.lagging = unsafe c.pointee.lagging != 0
     if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
+    self.expiredDeadLetters = unsafe c.pointee.expired_dead_letters
   }
 
   @inline(never)
@@ -906,6 +911,7 @@ extension Consumer: @unsafe ProtobufCBacked {
     if !author.isEmpty {
       unsafe c.pointee.author = Writing.bytes(author)
     }
+    unsafe c.pointee.expired_dead_letters = expiredDeadLetters
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -952,6 +958,7 @@ extension Consumer: @unsafe ProtobufCBacked {
     writer.field("lastDeliveryTime", lastDeliveryTime)
     writer.field("lagging", lagging)
     writer.field("author", author)
+    writer.field("expiredDeadLetters", expiredDeadLetters)
     writer.endObject()
   }
 }

@@ -620,7 +620,8 @@ public struct Waiting: WireMessage {
     case frozen
     /// The queue is at its concurrency limit.
     case queueLimit
-    /// A running execution holds the same deduplication key.
+    /// The execution in `on` comes first: it holds the same deduplication key, or is an earlier run of the
+    /// same schedule or order group.
     case predecessor
     /// The execution waits for its children, steps or hosts.
     case children

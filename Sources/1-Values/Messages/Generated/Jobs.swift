@@ -185,6 +185,11 @@ public struct Job: WireMessage {
   public var waitForBackground: Bool = false
   /// Run once on each eligible host after the host has booted, like `@reboot` in cron.
   public var atBoot: Bool = false
+  /// After an outage, start the late runs of all jobs in this group in their scheduled order.
+  ///
+  /// A late run waits for each earlier run to end, but at most for the time between their scheduled times.
+  /// A run that is on time never waits. Jobs of different modules are never in the same group.
+  public var orderGroup: String = ""
   /// The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
   public var isolation: Isolation.Mode = .unspecified
   /// Absolute paths that a sandboxed job may write to, in addition to its own directory.
@@ -310,7 +315,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, orderGroup: String = "", isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -348,6 +353,7 @@ public struct Job: WireMessage {
     self.user = user
     self.waitForBackground = waitForBackground
     self.atBoot = atBoot
+    self.orderGroup = orderGroup
     self.isolation = isolation
     self.writablePaths = writablePaths
     self.masking = masking
@@ -1300,8 +1306,11 @@ public struct ApplyJobsRequest: WireMessage {
   /// If true, `validate_only` does not check whether the caller may make the changes. This is implied for a
   /// viewer of the whole cluster that may not apply any jobs.
   public var compareOnly: Bool = false
+  /// If this is not empty, it has one version for each of `jobs`, and the call fails with ABORTED
+  /// (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
+  public var expectedVersions: [UInt64] = []
 
-  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false) {
+  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false, expectedVersions: [UInt64] = []) {
     self.jobs = jobs
     self.prune = prune
     self.owner = owner
@@ -1312,6 +1321,7 @@ public struct ApplyJobsRequest: WireMessage {
     self.pruneOnly = pruneOnly
     self.commit = commit
     self.compareOnly = compareOnly
+    self.expectedVersions = expectedVersions
   }
 
   public init() {}
@@ -1497,6 +1507,7 @@ extension Job: @unsafe ProtobufCBacked {
     if unsafe c.pointee.user.len > 0 { self.user = try unsafe Reading.text(c.pointee.user, "user") }
     self.waitForBackground = unsafe c.pointee.wait_for_background != 0
     self.atBoot = unsafe c.pointee.at_boot != 0
+    if unsafe c.pointee.order_group.len > 0 { self.orderGroup = try unsafe Reading.text(c.pointee.order_group, "order_group") }
     self.isolation = Isolation.Mode(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.isolation.rawValue))
     if unsafe c.pointee.n_writable_paths > 0 {
       self.writablePaths = try unsafe Reading.texts(c.pointee.n_writable_paths, c.pointee.writable_paths, "writable_paths")
@@ -1720,6 +1731,9 @@ extension Job: @unsafe ProtobufCBacked {
     }
     unsafe c.pointee.wait_for_background = waitForBackground ? 1 : 0
     unsafe c.pointee.at_boot = atBoot ? 1 : 0
+    if !orderGroup.isEmpty {
+      unsafe c.pointee.order_group = Writing.bytes(orderGroup)
+    }
     unsafe c.pointee.isolation = .init(rawValue: .init(truncatingIfNeeded: isolation.rawValue))
     if !writablePaths.isEmpty {
       unsafe c.pointee.n_writable_paths = writablePaths.count
@@ -1899,6 +1913,7 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("user", user)
     writer.field("waitForBackground", waitForBackground)
     writer.field("atBoot", atBoot)
+    writer.field("orderGroup", orderGroup)
     writer.field("isolation", isolation)
     writer.field("writablePaths", writablePaths)
     writer.field("masking", masking)
@@ -3590,6 +3605,9 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     }
     if unsafe c.pointee.commit.len > 0 { self.commit = try unsafe Reading.text(c.pointee.commit, "commit") }
     self.compareOnly = unsafe c.pointee.compare_only != 0
+    if unsafe c.pointee.n_expected_versions > 0 {
+      self.expectedVersions = unsafe Reading.numbers(c.pointee.n_expected_versions, c.pointee.expected_versions)
+    }
   }
 
   @inline(never)
@@ -3621,6 +3639,10 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.commit = Writing.bytes(commit)
     }
     unsafe c.pointee.compare_only = compareOnly ? 1 : 0
+    if !expectedVersions.isEmpty {
+      unsafe c.pointee.n_expected_versions = expectedVersions.count
+      unsafe c.pointee.expected_versions = Writing.numbers(expectedVersions)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3635,6 +3657,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     writer.field("pruneOnly", pruneOnly)
     writer.field("commit", commit)
     writer.field("compareOnly", compareOnly)
+    writer.field("expectedVersions", expectedVersions)
     writer.endObject()
   }
 }

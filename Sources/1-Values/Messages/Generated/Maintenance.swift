@@ -199,8 +199,12 @@ public struct DiagnoseResponse: WireMessage {
   /// Whether the finding is advice about how the cluster is set up, and not something that has gone
   /// wrong. The operators are not notified of advice.
   public var advisory: Bool = false
+  /// What the finding is about, if that is not the node: for the check `hooks`, the route as `MODULE/ROUTE`.
+  public var subject: String = ""
+  /// When work was last lost, if the finding is about such losses.
+  public var lastLossTime: Instant?
 
-  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil, advisory: Bool = false) {
+  public init(node: String = "", check: String = "", verdict: DiagnoseResponse.Verdict = .unspecified, finding: String = "", remedy: String = "", measured: TimeSpan? = nil, advisory: Bool = false, subject: String = "", lastLossTime: Instant? = nil) {
     self.node = node
     self.check = check
     self.verdict = verdict
@@ -208,6 +212,8 @@ public struct DiagnoseResponse: WireMessage {
     self.remedy = remedy
     self.measured = measured
     self.advisory = advisory
+    self.subject = subject
+    self.lastLossTime = lastLossTime
   }
 
   public init() {}
@@ -615,6 +621,8 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
     if unsafe c.pointee.remedy.len > 0 { self.remedy = try unsafe Reading.text(c.pointee.remedy, "remedy") }
     if unsafe c.pointee.measured != nil { self.measured = try unsafe Reading.timeout(c.pointee.measured, "measured") }
     self.advisory = unsafe c.pointee.advisory != 0
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    if unsafe c.pointee.last_loss_time != nil { self.lastLossTime = try unsafe Reading.instant(c.pointee.last_loss_time, "last_loss_time") }
   }
 
   @inline(never)
@@ -637,6 +645,12 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
       unsafe c.pointee.measured = Writing.timeout(measured)
     }
     unsafe c.pointee.advisory = advisory ? 1 : 0
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
+    if let lastLossTime {
+      unsafe c.pointee.last_loss_time = Writing.instant(lastLossTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -648,6 +662,8 @@ extension DiagnoseResponse: @unsafe ProtobufCBacked {
     writer.field("remedy", remedy)
     writer.field("measured", measured)
     writer.field("advisory", advisory)
+    writer.field("subject", subject)
+    writer.field("lastLossTime", lastLossTime)
     writer.endObject()
   }
 }

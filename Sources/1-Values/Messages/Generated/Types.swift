@@ -1228,8 +1228,8 @@ public struct JobHealth: WireMessage {
     /// `detail` is NO_RUN, UNFINISHED or CANCELLED.
     case successMissing
     /// STALE: a stop without an end has lasted too long. `detail` is SCHEDULE_PAUSED, SCHEDULE_DISABLED,
-    /// JOB_DISABLED, MODULE_DISABLED, QUEUE_PAUSED, HOST_DRAINED or FROZEN, and `subject` names what has to
-    /// be resumed.
+    /// JOB_DISABLED, IMPORT_DISABLED, MODULE_DISABLED, QUEUE_PAUSED, HOST_DRAINED or FROZEN, and `subject`
+    /// names what has to be resumed.
     case stopped
     /// STALE: the job is paused although nobody asked for that. If `detail` is FAILURE, a failed run has
     /// paused the schedule `subject`. If it is IMPORT, the job has replaced the working job `subject`.
@@ -1333,7 +1333,7 @@ public struct JobHealth: WireMessage {
   public var detail: String = ""
   /// The step of a flow that is waiting or has lost its worker.
   public var step: String = ""
-  /// The error of the failed run, or the reason why the execution is waiting.
+  /// The error of the failed run, the reason why the execution is waiting, or who disabled the job and why.
   public var cause: String = ""
   /// The schedule, queue, module, freeze or job that the reason refers to.
   public var subject: String = ""

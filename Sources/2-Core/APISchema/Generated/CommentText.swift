@@ -96,6 +96,7 @@ extension Comments {
     carillon.v1.AppendLogsResponse.next_offset The offset at which the next chunk must begin.
     carillon.v1.ApplyJobsRequest.commit The commit that the jobs come from, which the new versions record. At most 128 letters, digits and punctuation marks of ASCII.
     carillon.v1.ApplyJobsRequest.compare_only If true, `validate_only` does not check whether the caller may make the changes. This is implied for a viewer of the whole cluster that may not apply any jobs.
+    carillon.v1.ApplyJobsRequest.expected_versions If this is not empty, it has one version for each of `jobs`, and the call fails with ABORTED (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
     carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
     carillon.v1.ApplyJobsRequest.outdated_schedules The schedules, each as `job/name`, that the caller will delete or give a new payload right after this call. Their stored payloads do not have to match a new `payload_schema`. This call does not change them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
     carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
@@ -489,6 +490,7 @@ extension Comments {
     carillon.v1.Consumer.dead_letters Output only. The number of dead letters.
     carillon.v1.Consumer.delivered_offset Output only. The highest offset that has been delivered.
     carillon.v1.Consumer.description A description of the consumer.
+    carillon.v1.Consumer.expired_dead_letters Output only. The number of dead letters that retention has deleted since the last call of DiscardDeadLetters.
     carillon.v1.Consumer.filter The events that the consumer receives.
     carillon.v1.Consumer.id Output only. The unique ID of the consumer.
     carillon.v1.Consumer.in_flight Output only. The number of deliveries that have not been acknowledged yet.
@@ -635,9 +637,11 @@ extension Comments {
     carillon.v1.DiagnoseResponse.advisory Whether the finding is advice about how the cluster is set up, and not something that has gone wrong. The operators are not notified of advice.
     carillon.v1.DiagnoseResponse.check The name of the check, such as `clock`, `disk`, `files`, `version`, `certificate` or `lag`.
     carillon.v1.DiagnoseResponse.finding A human-readable description of the finding.
+    carillon.v1.DiagnoseResponse.last_loss_time When work was last lost, if the finding is about such losses.
     carillon.v1.DiagnoseResponse.measured The duration that the check measured, such as a clock offset.
     carillon.v1.DiagnoseResponse.node The name of the node that was checked.
     carillon.v1.DiagnoseResponse.remedy A human-readable suggestion for fixing the problem.
+    carillon.v1.DiagnoseResponse.subject What the finding is about, if that is not the node: for the check `hooks`, the route as `MODULE/ROUTE`.
     carillon.v1.DiagnoseResponse.verdict The severity of the finding.
     carillon.v1.DisableJobRequest.expected_version If set, the call fails with ABORTED (`VERSION_MISMATCH`) unless the resource has this version.
     carillon.v1.DisableJobRequest.job The name or ID of the job.
@@ -1326,6 +1330,7 @@ extension Comments {
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
     carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
+    carillon.v1.Job.order_group After an outage, start the late runs of all jobs in this group in their scheduled order.	A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time never waits. Jobs of different modules are never in the same group.
     carillon.v1.Job.owner Output only. The `owner` of the ApplyJobs call that created the job.
     carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.	A top-level property with `"x-variable": true` is a parameter: the job receives its value, or else its `default`, in the environment variable of that name.
     carillon.v1.Job.placement The workers that may run the job.
@@ -1362,7 +1367,7 @@ extension Comments {
     carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
     carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     carillon.v1.JobHealth The health of a job. If the job has several problems, this message describes the most urgent one.
-    carillon.v1.JobHealth.cause The error of the failed run, or the reason why the execution is waiting.
+    carillon.v1.JobHealth.cause The error of the failed run, the reason why the execution is waiting, or who disabled the job and why.
     carillon.v1.JobHealth.count The number of consecutive runs that failed or were skipped.
     carillon.v1.JobHealth.detail A code that gives more detail on the reason.
     carillon.v1.JobHealth.execution The ID of the execution to inspect, if there is one.

@@ -62,6 +62,38 @@ struct CrontabCommand {
         TEST; then COMMAND; fi'
         """)
     }
+    if words.contains(where: { $0.fileName == "anacron" }), words.contains("||") {
+      notes.append(
+        """
+        while anacron is installed on the host, this line succeeds without doing anything; to move \
+        the work too, import the directory that the line names, and stop anacron from running it
+        """)
+    }
     return notes
+  }
+
+  /// Decides whether the run waits for the commands that the line starts with `&`. Cron mails their
+  /// output, which takes a run that waits. But a daemon would keep such a run from ever ending.
+  func background(atBoot: Bool) -> (waits: Bool, note: String?) {
+    let text = ShellText(command)
+    guard text.background.exists else { return (false, nil) }
+    let signs = "nohup setsid pgrep pidof ps".words
+    let isDaemon = atBoot || text.commands.joined().contains { signs.contains($0.fileName) }
+    let waits = text.background.hasOutput && !isDaemon
+    let effect =
+      waits
+      ? """
+      the run waits for it, so that its output is still mailed; if it is a daemon, redirect its \
+      output and its errors to a file
+      """
+      : text.background.hasOutput
+        ? "unlike in cron, its output is lost" : "the run succeeds at once"
+    return (
+      waits,
+      """
+      the exit code of the background command is ignored, as in cron, and \(effect). To be notified \
+      when the command fails, remove the &
+      """
+    )
   }
 }

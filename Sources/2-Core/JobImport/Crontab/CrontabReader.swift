@@ -124,10 +124,16 @@ struct CrontabReader {
     let times: CrontabTimes
     if let known = knownTimes[fields] { times = known } else { times = try CrontabTimes(fields) }
     knownTimes[fields] = times
-    let (parsed, source) = try job(rest, notes: &notes)
-    var job = parsed
-    job.atBoot = times.expression == nil
+    if times.neverMatches {
+      return ["the line is switched off, because its date does not exist, so it gets no job"]
+    }
+    var (job, source) = try self.job(rest, atBoot: times.expression == nil, notes: &notes)
     job.description = Self.description(comments)
+    if period == nil,
+      let better = CommandTitle.substitute(for: source.command, description: job.description)
+    {
+      source.nameWords = better
+    }
     var schedules: [Schedule] = []
     if let expression = times.expression {
       guard zone.isEmpty || options.isZone(zone) else {
@@ -136,6 +142,7 @@ struct CrontabReader {
       }
       schedules = [Schedule(expression, in: zone.isEmpty ? options.zone : zone)]
       schedules[0].spread = randomDelay
+      job.orderGroup = set
     }
     var one = ImportedJob(
       job, schedules: schedules, set: set, place: location, options: options, line: source)
@@ -180,7 +187,7 @@ struct CrontabReader {
   }
 
   /// - Parameter text: the part of the line after the time fields.
-  private func job(_ text: String, notes: inout [String]) throws(Unimportable) -> (
+  private func job(_ text: String, atBoot: Bool, notes: inout [String]) throws(Unimportable) -> (
     Job, ImportedJob.Line
   ) {
     var (job, rest) = (options.template, text)
@@ -241,13 +248,15 @@ struct CrontabReader {
     job.environment = variables.merging(["PATH": options.flavor.path]) { own, _ in own }
       .sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }
     job.directory = period == nil ? variables["HOME"] ?? "" : "/"
-    job.keepBackground = true
+    let (waits, note) = field.background(atBoot: atBoot)
+    (job.atBoot, job.keepBackground, job.waitForBackground) = (atBoot, !waits, waits)
+    if let note { notes.append(note) }
     job.name =
       options.namePrefix
       + JobName.hashed(
         command: debian.trimmedAtEnd, identity: [options.scope, job.user, job.input])
     let words = (period.map { [$0] } ?? []) + CommandTitle.words(of: debian)
-    return (job, ImportedJob.Line(file: file, titleWords: words, command: debian))
+    return (job, ImportedJob.Line(file: file, titleWords: words, nameWords: words, command: debian))
   }
 
   /// The value of cronie's `RANDOM_DELAY`. The resulting delay is the same for every run.

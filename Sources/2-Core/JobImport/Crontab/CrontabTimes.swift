@@ -11,6 +11,8 @@ struct CrontabTimes {
 
   /// Nil for `@reboot`.
   private(set) var expression: String?
+  /// Whether the fields name a date such as February 31, which is a usual way to switch a line off.
+  private(set) var neverMatches = false
   private(set) var notes: [String] = []
 
   /// Removes the time fields from the start of a line.
@@ -68,7 +70,8 @@ struct CrontabTimes {
       }
       if let warning = parsed.warning { notes.append(warning) }
     } catch {
-      throw Unimportable("\(error.message); \(error.hint)")
+      neverMatches = error.reason == .neverFires
+      guard neverMatches else { throw Unimportable("\(error.message); \(error.hint)") }
     }
     expression = text
   }

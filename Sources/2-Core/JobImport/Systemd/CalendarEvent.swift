@@ -11,6 +11,8 @@ struct CalendarEvent {
 
   let expression: String
   private(set) var zone: String?
+  /// The hours, the minutes and the seconds at which the event occurs.
+  let clock: [Set<Int>]
 
   init(_ text: String, isZone: (String) -> Bool) throws(Unimportable) {
     var words = text.words[...]
@@ -49,6 +51,10 @@ struct CalendarEvent {
     let fields = [
       try field(time.count == 3 ? time[2] : "0", 0...59), try field(time[1], 0...59),
       try field(time[0], 0...23), day, try field(parts[parts.count - 2], 1...12), weekday,
+    ]
+    clock = [
+      Set(try Self.values(time[0], 0...23)), Set(try Self.values(time[1], 0...59)),
+      Set(try Self.values(time.count == 3 ? time[2] : "0", 0...59)),
     ]
     expression = fields.dropFirst(fields[0] == "0" ? 1 : 0).joined(separator: " ")
     guard expression.utf8.count <= Self.maxBytes else {

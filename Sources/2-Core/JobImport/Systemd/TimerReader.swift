@@ -26,13 +26,14 @@ extension Import {
 
 /// Creates one job from a timer (systemd.timer(5)) and its service.
 private struct TimerReader {
-  private static let maxTriggers = 32
+  private static let (maxTriggers, maxExclusions) = (32, 16)
 
   var job: Job
   private(set) var schedules: [Schedule] = []
   private(set) var notes: [String] = []
   private var timer: UnitFile
   private var service: UnitFile
+  private var events: [CalendarEvent] = []
   private var bootDelay: Int64?
   private let owner: String?
   private let options: ImportOptions
@@ -84,9 +85,9 @@ private struct TimerReader {
     guard job.atBoot || !schedules.isEmpty else {
       throw Unimportable("the timer has no OnCalendar= or On…Sec= setting")
     }
-    if schedules.count > 1 {
+    if schedules.count > max(1, min(events.count, Self.maxExclusions + 1)) {
       notes.append(
-        "if several of the timer's triggers match the same time, the job runs once for each")
+        "if several of the timer's triggers match the same time, the job may run for each")
     }
     guard !schedules.isEmpty else { return }
     let isFixed = timer.flag("FixedRandomDelay")
@@ -107,7 +108,21 @@ private struct TimerReader {
       var schedule = Schedule(event.expression, in: event.zone ?? options.zone)
       schedule.catchUp = isPersistent ? .latest : .nothing
       if isPersistent { schedule.catchUpWindow = ImportedJob.catchUpWindow }
-      if !schedules.contains(schedule) { schedules.append(schedule) }
+      let earlier = events.map { (event: $0, zone: $0.zone ?? options.zone) }
+      if earlier.contains(where: {
+        $0.event.expression == event.expression && $0.zone == schedule.zone
+      }) {
+        return
+      }
+      // systemd starts the service once if entries coincide, so such a time belongs to the first of them.
+      schedule.exclusions = earlier.filter {
+        $0.zone != schedule.zone
+          || !zip($0.event.clock, event.clock).contains { $0.isDisjoint(with: $1) }
+      }.prefix(Self.maxExclusions).map {
+        ExclusionWindow(cron: $0.event.expression, span: .seconds(1), zone: $0.zone)
+      }
+      events.append(event)
+      schedules.append(schedule)
       return
     }
     guard let seconds = try UnitValue.seconds(value) else { return }

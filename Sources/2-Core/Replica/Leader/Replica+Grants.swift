@@ -20,7 +20,8 @@ extension Replica {
     // Rotate the sessions, because in a fixed order all parts of a burst would go to the first few.
     let takesTurns = spreads && pacing.isInBurst(at: now)
     var pairs = machine.readyWork(
-      for: &leadership.sessions.free, limit: limits.batchCommands, takesTurns: takesTurns)
+      for: &leadership.sessions.free, limit: limits.batchCommands, takesTurns: takesTurns,
+      now: leadership.reading?.time ?? .epoch)
     (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)
     if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }

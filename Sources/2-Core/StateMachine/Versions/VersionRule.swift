@@ -408,6 +408,15 @@ public struct VersionRule: Sendable {
   public static let maskedAuditRecords = VersionRule(since: .v12)
   /// The scheduled runs that a drained host or worker holds up do not count as missed.
   public static let drainsExcuseRuns = VersionRule(since: .v12)
+  /// The problems of an imported job say that it is imported, a forgotten stop of a job names its author,
+  /// and the failure of a lost attempt keeps the worker's reason.
+  public static let importAdvice = VersionRule(since: .v12)
+  /// A consumer counts the dead letters that retention deletes, until somebody discards them.
+  public static let expiredDeadLetters = VersionRule(since: .v12)
+  /// A call of a hook that lacks one of the values of `dedup.by` is also compared in the default way.
+  public static let partialHookIDs = VersionRule(since: .v12)
+  /// `ApplyJobs` checks the expected versions of its jobs.
+  public static let expectedJobVersions = VersionRule(since: .v12)
   /// When several late runs are due together, the newest starts instead of the oldest.
   public static let newestLateRun = VersionRule(since: .v12)
   /// A cluster that is recovered from a data directory still owns its objects in the log buckets.

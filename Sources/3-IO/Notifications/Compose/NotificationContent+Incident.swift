@@ -24,6 +24,7 @@ extension NotificationContent {
       case "hosts": "outage of host \(subject)"
       case "queue": "paused queue \(subject)"
       case "module": "disabled module \(subject)"
+      case "import": "disabled import set \(subject)"
       case "freeze": "freeze \(subject)"
       case "workers": "no worker for queue \(subject)"
       case "placement": "no worker with \(subject)"

@@ -88,6 +88,7 @@ extension FormRow<Job> {
     case "user": text(for: info, \.user)
     case "wait_for_background": checkbox(for: info, \.waitForBackground)
     case "at_boot": checkbox(for: info, \.atBoot)
+    case "order_group": text(for: info, \.orderGroup)
     case "isolation": choice(for: info, \.isolation)
     case "writable_paths": texts(for: info, \.writablePaths)
     case "masking.defaults": optionalCheckbox(for: info, \.masking.orEmpty.defaults)

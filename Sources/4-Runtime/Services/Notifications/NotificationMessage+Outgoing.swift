@@ -64,7 +64,7 @@ extension NotificationContent {
     // its cause.
     let waitReason = detail?.waitReason ?? ""
     let (name, part, flow) = (notification.job, notification.execution, notification.failedFlow)
-    notification.health?.cause = waitReason
+    if notification.health?.reason != .stopped { notification.health?.cause = waitReason }
     if flow != nil { notification.health?.execution = part }
     notification.health?.addWording(job: name, flow: flow)
     let others = notification.kind == .cluster ? "(other findings)" : "(other jobs)"

@@ -138,7 +138,8 @@ extension WorkerState.Attempt {
       case .noProgress:
         return fail(.timeout, "no output or progress for \(grant.progressTimeout)", "NO_PROGRESS")
       case .drained, .void, nil:
-        return fail(.interrupted, "interrupted because the worker is draining", "DRAIN")
+        let error = "interrupted because the worker is draining or stopping, as before a reboot"
+        return fail(.interrupted, error, "DRAIN")
       }
     case .leaseLost:
       return fail(

@@ -20,6 +20,8 @@ struct ImportReport {
   var steps: [String] = []
   /// The command that runs one of the paused jobs.
   var trial: String?
+  /// Whether the cluster also sends the operators a failure that would go only to accounts' names.
+  var accountsReachOperators = false
 
   var jobs: [Job] { result.jobs.map { stored[$0.job.name] ?? $0.job } }
 
@@ -91,7 +93,8 @@ struct ImportReport {
   }
 
   private func lines(isWide: Bool) -> [String] {
-    let titles = ["NAME"] + (changes == nil ? [] : ["CHANGE"]) + ["SCHEDULE", "USER", "COMMAND"]
+    let titles =
+      ["NAME"] + (changes == nil ? [] : ["CHANGE"]) + ["SCHEDULE", "USER", "NOTIFIES", "COMMAND"]
     var table = Table(titles.map { Table.Column($0) })
     for (index, one) in result.jobs.enumerated() {
       let job = stored[one.job.name] ?? one.job
@@ -103,9 +106,11 @@ struct ImportReport {
       var command = count > 1 ? "a \(count)-line script for \(one.place)" : job.command
       if !isWide, command.count > 60 { command = command.prefix(59) + "…" }
       let change = changes.map { [$0[index].rawValue] } ?? []
+      let recipients = job.notify?.to.joined(separator: ", ") ?? ""
       table.add(
         [one.job.name] + change + [
-          times.joined(separator: ", "), job.user, command,
+          times.joined(separator: ", "), job.user, recipients.isEmpty ? "(operators)" : recipients,
+          command,
         ])
     }
     let counts =
@@ -122,6 +127,15 @@ struct ImportReport {
     lines.append(summary.joined(separator: ", ") + (isDryRun ? " (dry run)" : ""))
     if merges.contains(where: { $0.differences.contains { $0.outcome == .editKept } }) {
       lines.append("To replace the manual edits with the imported values, add --overwrite.")
+    }
+    let accounts = Set(result.localRecipients)
+    let local = jobs.compactMap(\.notify?.to).first {
+      !$0.isEmpty && $0.allSatisfy(accounts.contains)
+    }
+    if accountsReachOperators, let name = local?.first {
+      lines.append(
+        "A failure that would go only to an account's name, such as \(name), also goes to the operators."
+      )
     }
     if let trial { lines += ["To try a job while it is paused, run:", "  " + trial] }
     if !steps.isEmpty {

@@ -94,7 +94,9 @@ struct ImportRun {
     var options = JobMerge.Options()
     (options.hasRecords, options.overwrites) = (version.follows(.importRecords), flags.overwrite)
     options.updatesDefaults = flags.updateDefaults
-    let applier = ImportApplier(cluster: cluster)
+    options.hasOrderGroups = version.follows(.importAdvice)
+    let applier = ImportApplier(
+      cluster: cluster, checksVersions: version.follows(.expectedJobVersions))
     let plan = try await applier.plan(&report, options, prunes: flags.prune)
     if flags.dryRun {
       if flags.prune { report.deleted = plan.gone.map(\.name).sorted() }
@@ -120,6 +122,7 @@ struct ImportRun {
 
   private func advise(_ report: inout ImportReport, on cluster: Cluster?, version: UInt32) async {
     guard !report.result.jobs.isEmpty else { return }
+    report.accountsReachOperators = version.follows(.importAdvice)
     var warnings: [String?] = []
     if report.changes?.contains(.created) != false {
       warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster))

@@ -2,6 +2,7 @@ internal import ArgumentParser
 internal import Control
 internal import JobImport
 internal import Messages
+internal import StateMachine
 
 struct ImportEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
@@ -74,21 +75,25 @@ struct ImportDisable: ClusterCommand {
 
       Examples:
         clusterctl import disable db1-user-alice
-        clusterctl import disable db1-cron-crontab db1-timer-logrotate
+        clusterctl import disable db1-cron-crontab db1-timer-logrotate --permanent --note 'back to cron'
       """)
-
-  /// The note by which `import enable` recognizes the jobs that this command disabled.
-  static let note = "clusterctl import disable"
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var sets: ImportSets
+  @Option(help: ArgumentHelp("The reason for disabling the jobs.", valueName: "text")) var note = ""
+  @Flag(help: "The jobs are meant to stay disabled, so do not report them as forgotten.")
+  var permanent = false
 
   func run(on cluster: Cluster) async throws {
-    try await sets.change("disabled", on: cluster) { job, cluster in
-      guard job.enabled != false else { return nil }
+    try await sets.change("disabled", on: cluster) { [note, permanent] job, cluster in
+      let isNews = !note.isEmpty || permanent && job.disabled?.permanent != true
+      guard job.enabled != false || job.awaitsImportEnable && isNews else { return nil }
+      let text =
+        note.isEmpty ? job.disabled?.note ?? JobStop.importNote : "\(JobStop.importNote): \(note)"
       return try await cluster.write(
-        Methods.JobService.disableJob, DisableJobRequest(job: job.id, note: Self.note), as: Job.self
-      )
+        Methods.JobService.disableJob,
+        DisableJobRequest(job: job.id, note: text, permanent: permanent),
+        as: Job.self)
     }
   }
 }
@@ -129,6 +134,6 @@ struct ImportSets: ParsableArguments {
 
 extension Job {
   var awaitsImportEnable: Bool {
-    enabled == false && (disabled == nil || disabled?.note == ImportDisable.note)
+    enabled == false && disabled?.note.hasPrefix(JobStop.importNote) != false
   }
 }

@@ -4012,6 +4012,7 @@ class Alert(_Message):
     IMPAIRED_NODE: _b.int
     LOCKED_OUT_AUTHOR: _b.int
     FAILING_LOG_BUCKET: _b.int
+    DEAD_LETTERS: _b.int
     kind: _b.int
     subject: _b.str
     message: _b.str
@@ -4719,6 +4720,7 @@ class Consumer(_Message):
     last_delivery_time: _timestamp.Timestamp
     lagging: _b.bool
     author: _b.str
+    expired_dead_letters: _b.int
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -4757,6 +4759,7 @@ class Consumer(_Message):
         last_delivery_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         lagging: _b.bool | None = ...,
         author: _b.str | None = ...,
+        expired_dead_letters: _b.int | None = ...,
     ) -> None: ...
 class CreateConsumerRequest(_Message):
     consumer: _api.Consumer
@@ -5299,6 +5302,7 @@ class Job(_Message):
     user: _b.str
     wait_for_background: _b.bool
     at_boot: _b.bool
+    order_group: _b.str
     isolation: _b.int
     writable_paths: _containers.RepeatedScalarFieldContainer[_b.str]
     masking: _api.MaskingPolicy
@@ -5386,6 +5390,7 @@ class Job(_Message):
         user: _b.str | None = ...,
         wait_for_background: _b.bool | None = ...,
         at_boot: _b.bool | None = ...,
+        order_group: _b.str | None = ...,
         isolation: _b.int | _b.str | None = ...,
         writable_paths: _t.Iterable[_b.str] | None = ...,
         masking: _api.MaskingPolicy | _b.dict[_b.str, _t.Any] | None = ...,
@@ -5836,6 +5841,7 @@ class ApplyJobsRequest(_Message):
     prune_only: _containers.RepeatedScalarFieldContainer[_b.str]
     commit: _b.str
     compare_only: _b.bool
+    expected_versions: _containers.RepeatedScalarFieldContainer[_b.int]
     def __init__(_self, *,
         jobs: _t.Iterable[_api.Job | _b.dict[_b.str, _t.Any]] | None = ...,
         prune: _b.bool | None = ...,
@@ -5847,6 +5853,7 @@ class ApplyJobsRequest(_Message):
         prune_only: _t.Iterable[_b.str] | None = ...,
         commit: _b.str | None = ...,
         compare_only: _b.bool | None = ...,
+        expected_versions: _t.Iterable[_b.int] | None = ...,
     ) -> None: ...
 class ApplyJobsResponse(_Message):
     class Item(_Message):
@@ -5957,6 +5964,8 @@ class DiagnoseResponse(_Message):
     remedy: _b.str
     measured: _duration.Duration
     advisory: _b.bool
+    subject: _b.str
+    last_loss_time: _timestamp.Timestamp
     def __init__(_self, *,
         node: _b.str | None = ...,
         check: _b.str | None = ...,
@@ -5965,6 +5974,8 @@ class DiagnoseResponse(_Message):
         remedy: _b.str | None = ...,
         measured: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         advisory: _b.bool | None = ...,
+        subject: _b.str | None = ...,
+        last_loss_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class SetLogLevelRequest(_Message):
     level: _b.str

@@ -47,6 +47,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "user": "str | None",
     "wait_for_background": "bool | None",
     "at_boot": "bool | None",
+    "order_group": "str | None",
     "isolation": "int | str | None",
     "writable_paths": "_t.Iterable[str] | None",
     "masking": "_api.MaskingPolicy | MaskingPolicyFields | None",

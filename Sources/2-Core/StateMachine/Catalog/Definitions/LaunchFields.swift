@@ -66,8 +66,15 @@ extension FieldTable<Job> {
     return field
   }
 
+  private static var orderGroup: JobField {
+    var field = row(
+      "order_group", \.orderGroup, "orderGroup", .text(max: Bounds.labelValue), since: .v12)
+    field.check = LaunchCheck.orderGroup(of:_:)
+    return field
+  }
+
   private static let placement: [JobField] = [
-    row("at_boot", \.atBoot, "atBoot", .flag),
+    row("at_boot", \.atBoot, "atBoot", .flag), orderGroup,
     row(
       "placement", \.placement, "placement", .object(.placement), check: LabelSelector.check(_:_:)),
     row(

@@ -92,6 +92,15 @@ enum LaunchCheck {
     }
   }
 
+  /// The run of a flow begins without a grant, so the leader could not hold it back.
+  static func orderGroup(of job: Job, _ field: String) throws(Refusal) {
+    guard !job.orderGroup.isEmpty else { return }
+    try Bounds.check(text: job.orderGroup, field, Bounds.labelValue)
+    guard job.steps.isEmpty, job.target == nil else {
+      throw .exclusive(field, other: job.steps.isEmpty ? "target" : "steps")
+    }
+  }
+
   static func reuse(of job: Job, _ field: String) throws(Refusal) {
     guard job.reuse else { return }
     guard job.steps.isEmpty else { throw .badLaunch(field, rule: .reuseWithSteps, text: "") }

@@ -22,6 +22,7 @@ extension StateMachine {
     guard !request.prune || !request.owner.isEmpty else {
       throw .required("owner")
     }
+    try checkVersions(of: request)
     let isWhole = request.withSchedules && version.follows(.jobUnits)
     let wanted =
       version.follows(.jobUnits) ? try wantedSchedules(of: request, output.onProgress) : [:]
@@ -90,6 +91,21 @@ extension StateMachine {
       }
     }
     return answer(output) { response.encoded() }
+  }
+
+  private func checkVersions(of request: ApplyJobsRequest) throws(Refusal) {
+    guard version.follows(.expectedJobVersions), !request.expectedVersions.isEmpty else { return }
+    let (given, count) = (Int64(request.expectedVersions.count), Int64(request.jobs.count))
+    guard given == count else {
+      throw .outOfRange("expected_versions.length", value: given, minimum: count, maximum: count)
+    }
+    for (job, expected) in zip(request.jobs, request.expectedVersions) {
+      let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
+      let number = slot.map { jobs[job: $0].number } ?? 0
+      guard number == expected else {
+        throw .versionMismatch(.job, name: job.name, has: number, expected: expected)
+      }
+    }
   }
 
   /// Lets the live executions of a pruned job finish, unless they all still wait for approval.

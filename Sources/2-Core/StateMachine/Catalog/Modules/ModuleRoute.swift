@@ -276,16 +276,16 @@ struct ModuleRoute: Sendable, Hashable {
     let blanks = (version.follows(.blankHookIDs) ? ["", "null", "\"\""] : [""]).map {
       Bytes($0.utf8)
     }
-    if !(inBody.isEmpty ? values : inBody).allSatisfy({ blanks.contains($0) }) {
-      // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
-      // kind, because no signature covers these headers.
-      for header in new.headers where HookHeaders.alwaysKept.contains(header.key) {
-        record.text(header.value)
-      }
-    } else if let id = messageID.first.map(value), !id.isEmpty {
-      record.hash(Hash128(of: id, seed: 1))
-    } else {
-      record.hash(Hash128(of: new.payload))
+    let isBlank = (inBody.isEmpty ? values : inBody).allSatisfy { blanks.contains($0) }
+    // Calls of different kinds may share the values. An equal body stays a duplicate whatever its
+    // kind, because no signature covers these headers.
+    for header in new.headers where !isBlank && HookHeaders.alwaysKept.contains(header.key) {
+      record.text(header.value)
+    }
+    // A missing value may be a misspelled pointer, and the others alone may not identify the call.
+    if isBlank || version.follows(.partialHookIDs) && values.contains(where: \.isEmpty) {
+      let id = messageID.first.map(value) ?? []
+      record.hash(id.isEmpty ? Hash128(of: new.payload) : Hash128(of: id, seed: 1))
     }
     return Hash128(of: record.bytes, seed: module.rawValue)
   }

@@ -1,7 +1,7 @@
 import DequeModule
 import HeapModule
 import Messages
-import Units
+public import Units
 
 extension StateMachine {
   /// Matches a single round, for callers that do not keep a `FreeSessions` index between rounds.
@@ -20,12 +20,14 @@ extension StateMachine {
   ///
   /// - Parameter takesTurns: Whether to rotate through the sessions, continuing after the last
   ///   grants. Otherwise the oldest sessions come first.
+  /// - Parameter now: The leader's time. No timer advances the state's time when a late run has
+  ///   waited long enough.
   /// - Complexity: O(changed sessions + queues with ready work + the groups that serve them + kinds
   ///   that these groups may run + pairs), ignoring logarithmic factors. Work that no session may
   ///   run and jobs at their limit cost nothing. A kind with requirements also has to skip the busy
   ///   sessions that meet them.
   public func readyWork(
-    for free: inout FreeSessions, limit: Int, takesTurns: Bool = false
+    for free: inout FreeSessions, limit: Int, takesTurns: Bool = false, now: Instant = .epoch
   ) -> [GrantCommand.Pair] {
     free.update(sessions, access)
     guard free.room > 0, Admission.waitReason(ofAllIn: self) == nil else { return [] }
@@ -44,7 +46,8 @@ extension StateMachine {
       demanding.append(kind)
     }
     guard !jobs.ready.queues.isEmpty || !demanding.isEmpty else { return [] }
-    var dispatch = Dispatch(limit: min(limit, free.room), takesTurns: takesTurns)
+    var dispatch = Dispatch(
+      limit: min(limit, free.room), takesTurns: takesTurns, at: max(now, time))
     swap(&dispatch.free, &free)
     dispatch.run(self, demanding: demanding)
     swap(&dispatch.free, &free)
@@ -71,6 +74,7 @@ private struct Dispatch {
   private var plannedSuspects: Set<Int> = []
   private var matches: [Match] = []
   private var gates = GatePlan()
+  private var order: StartOrder
 
   /// Iterates over a group's free sessions in round-robin order, and does not look at a session
   /// before its turn.
@@ -137,7 +141,8 @@ private struct Dispatch {
     case matchIsDone
   }
 
-  init(limit: Int, takesTurns: Bool) {
+  init(limit: Int, takesTurns: Bool, at now: Instant) {
+    order = StartOrder(at: now)
     self.limit = limit
     self.takesTurns = takesTurns
   }
@@ -307,12 +312,13 @@ private struct Dispatch {
     _ machine: StateMachine, _ candidate: inout Candidate, _ priority: UInt8
   ) -> Outcome {
     let group = candidate.sortKey.group
-    let next =
-      machine.jobs.ready[group: group].hasKeys
-      ? gates.next(in: group, priority: priority, machine)
-      : machine.jobs.ready[group: group].items.next(
+    let hasKeys = machine.jobs.ready[group: group].hasKeys
+    func nextInLine() -> Int32? {
+      machine.jobs.ready[group: group].items.next(
         priority: priority, &candidate.offset, isReady: { machine.executions.isReady($0) })?.slot
-    guard let slot = next else { return .groupIsDone }
+    }
+    guard var slot = hasKeys ? gates.next(in: group, priority: priority, machine) : nextInLine()
+    else { return .groupIsDone }
     let job = machine.executions[slot].job
     let queue = machine.executions[slot].queue
     let ofJob = Admission.waitReason(
@@ -324,6 +330,10 @@ private struct Dispatch {
     guard ofQueue == nil, let index = nextSession(for: candidate.match, machine) else {
       return .matchIsDone
     }
+    while machine.executions[slot].schedule != .none, waitsForEarlierRun(slot, machine) {
+      guard !hasKeys, let next = nextInLine() else { return .groupIsDone }
+      slot = next
+    }
     if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
     plannedBySession[index, default: 0] += 1
     if machine.executions[slot].isSuspect { plannedSuspects.insert(index) }
@@ -333,6 +343,22 @@ private struct Dispatch {
       GrantCommand.Pair(execution: machine.executions[slot].id, session: machine.sessions[index].id)
     )
     return .started
+  }
+
+  private mutating func waitsForEarlierRun(_ slot: Int32, _ machine: StateMachine) -> Bool {
+    let (id, now) = (machine.executions[slot].id, order.now)
+    if let known = free.orderWaits.removeValue(forKey: id), known.until > now,
+      machine.holder(of: known.predecessor) != nil,
+      StartOrder.key(of: machine.executions[slot].job, in: machine) != nil
+    {
+      free.orderWaits[id] = known
+      return true
+    }
+    guard let wait = order.wait(of: slot, in: machine), wait.until > now else { return false }
+    // The entries of cancelled runs are never looked up again.
+    if free.orderWaits.count >= 100_000 { free.orderWaits = [:] }
+    if machine.holder(of: wait.predecessor) != nil { free.orderWaits[id] = wait }
+    return true
   }
 
   /// Returns the index of the next session with free capacity, in round-robin order.

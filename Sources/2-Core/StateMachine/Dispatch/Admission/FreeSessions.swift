@@ -52,6 +52,8 @@ public struct FreeSessions: Sendable {
   /// The sum of the members' `room`.
   private(set) var room = 0
   var placements = PlacementCache()
+  /// The known waits of late runs, which would otherwise cost O(jobs) in every round.
+  var orderWaits: [RecordID: StartOrder.Wait] = [:]
 
   private var byProfile: [Profile: Int] = [:]
   /// Maps a queue name to the groups that list it. The key nil has the groups that serve all

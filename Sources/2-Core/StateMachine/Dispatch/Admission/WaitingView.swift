@@ -25,6 +25,7 @@ extension Rendering {
       if machine.hasGates(slot), let waiting = machine.waitingAtGate(slot) { return waiting }
       workers = Admission.workers(for: slot, in: machine)
       reason = workers.waitReason
+      if reason != .noWorker, let waiting = waitingInOrder(machine, slot) { return waiting }
     }
     switch reason {
     case .notBefore: return waiting(until: live.notBefore)
@@ -83,6 +84,19 @@ extension Rendering {
       }
       return Waiting(reason: .noCapacity, detail: noCapacity(machine, live, workers))
     }
+  }
+
+  private static func waitingInOrder(_ machine: StateMachine, _ slot: Int32) -> Waiting? {
+    var order = StartOrder(at: machine.time)
+    guard let wait = order.wait(of: slot, in: machine), wait.until > machine.time,
+      let other = machine.executions.slot(of: wait.predecessor)
+    else { return nil }
+    let isRunning = machine.executions[other].phase == .running
+    return Waiting(
+      reason: .predecessor,
+      detail: "late runs start in their scheduled order, so this run waits for execution "
+        + wait.predecessor.text + (isRunning ? ", at most until \(wait.until)" : ""),
+      on: [wait.predecessor.text], untilTime: isRunning ? wait.until : nil)
   }
 
   static func waiting(until time: Instant) -> Waiting {

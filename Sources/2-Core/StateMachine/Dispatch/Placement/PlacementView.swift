@@ -34,6 +34,12 @@ extension Rendering {
       let what = requirements.isCommand ? kind.module : kind.handler
       return "\(nobody) serves queue '\(queue)'" + (what.isEmpty ? "" : " and runs '\(what)'")
     }
+    if let host = requirements.selectors.compactMap(\.onlyHost).last, !machine.hasTeams,
+      machine.hosts[host] != nil,
+      machine.sessions(onHost: host).allSatisfy({ machine.sessions[$0].silentSince != nil })
+    {
+      return "\(nobody) is connected: host '\(host)' is away, or its worker has stopped"
+    }
     return "\(nobody) is connected" + hosts(in: machine)
   }
 

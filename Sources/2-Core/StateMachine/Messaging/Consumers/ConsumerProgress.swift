@@ -25,6 +25,9 @@ struct ConsumerProgress: Hashable, Sendable {
   var gap = ConsumerGap()
   /// When the latest delivery began. It is recorded from machine version 10 on.
   var lastDelivery: Instant?
+  /// The dead letters that retention has deleted since the last discard, and when it last did so.
+  var expiredLetters: UInt64 = 0
+  var lastExpiry = Instant.epoch
 
   init() {}
 
@@ -71,7 +74,11 @@ struct ConsumerProgress: Hashable, Sendable {
     }
     record.time(backlogTime)
     gap.write(to: &record)
-    if let lastDelivery { record.time(lastDelivery) }
+    if lastDelivery != nil || expiredLetters > 0 { record.time(lastDelivery ?? .epoch) }
+    if expiredLetters > 0 {
+      record.number(expiredLetters)
+      record.time(lastExpiry)
+    }
     return record.bytes
   }
 
@@ -84,7 +91,8 @@ struct ConsumerProgress: Hashable, Sendable {
     (coalesced, lost) = (record.number(), record.number())
     backlogTime = record.time()
     gap = ConsumerGap(from: &record)
-    if !record.isAtEnd { lastDelivery = record.time() }
+    if !record.isAtEnd { lastDelivery = Rendering.time(record.time()) }
+    if !record.isAtEnd { (expiredLetters, lastExpiry) = (record.number(), record.time()) }
     if record.isDamaged { return nil }
   }
 }

@@ -40,6 +40,7 @@ extension Rendering {
     message.counting = machine.isCounting(state)
     message.inFlight = UInt32(statistics.inFlight)
     message.deadLetters = statistics.deadLetters
+    message.expiredDeadLetters = state.progress.expiredLetters
     message.oldestPendingTime = statistics.oldestPending
     message.cutTime = statistics.cutTime
     message.acknowledged = statistics.acknowledged

@@ -98,7 +98,7 @@ extension ClusterFinding {
   /// How long the problem must last to be reported, so that restarts and noise are not.
   fileprivate var minDuration: TimeSpan {
     switch check {
-    case "tokens": .zero
+    case "tokens", "dead-letters", "hooks": .zero
     case "disk" where isSevere: .zero
     // Certificate files are briefly inconsistent while they are being replaced.
     case "certificate": .seconds(10)
@@ -118,8 +118,8 @@ extension ClusterFinding {
   /// Returns whether one of the members must respond to show that the problem has ended.
   fileprivate func depends(onAnyOf members: Set<String>) -> Bool {
     switch check {
-    case "version": !members.isEmpty
-    case "hosts", "notices", "consumers": false
+    case "version", "hooks": !members.isEmpty
+    case "hosts", "notices", "consumers", "dead-letters": false
     default: members.contains(subject)
     }
   }

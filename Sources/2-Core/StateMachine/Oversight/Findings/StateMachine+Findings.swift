@@ -58,6 +58,11 @@ extension StateMachine {
     for consumer in report.consumers {
       add("consumers", consumer.name, report.alert(about: consumer))
     }
+    for letters in report.deadLetters {
+      add(
+        "dead-letters", letters.consumer, report.alert(about: letters),
+        isSevere: letters.expired > 0)
+    }
     for token in report.tokens {
       add("tokens", token.id, report.alert(about: token), isSevere: token.end - now <= .hours(24))
     }

@@ -9,6 +9,7 @@ extension AlertReport {
     case .absentHost: hosts.count
     case .unreachableRecipient: recipients.count
     case .laggingConsumer: consumers.count
+    case .deadLetters: deadLetters.count
     case .expiringToken: tokens.count
     case .lockedOutAuthor: authors.count
     case .failingLogBucket: buckets.count
@@ -24,6 +25,7 @@ extension AlertReport {
     case .absentHost: hosts.prefix(limit).map(alert(about:))
     case .unreachableRecipient: recipients.prefix(limit).map(alert(about:))
     case .laggingConsumer: consumers.prefix(limit).map(alert(about:))
+    case .deadLetters: deadLetters.prefix(limit).map(alert(about:))
     case .expiringToken: tokens.prefix(limit).map(alert(about:))
     case .lockedOutAuthor: authors.prefix(limit).map(alert(about:))
     case .failingLogBucket: Array(buckets.prefix(limit))
@@ -36,6 +38,7 @@ extension AlertReport {
       .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken,
     ]
     var kinds = omitJobs ? others : [.unhealthyJob] + others
+    if !deadLetters.isEmpty { kinds.append(.deadLetters) }
     if !authors.isEmpty { kinds.append(.lockedOutAuthor) }
     if !buckets.isEmpty { kinds.append(.failingLogBucket) }
     let states: [JobHealth.State] = omitJobs ? [] : [.failing, .overdue, .stuck, .stale]
@@ -105,6 +108,28 @@ extension AlertReport {
         If this delay is normal, raise the consumer's --lagging-after.
         """,
       time: consumer.oldestPending)
+  }
+
+  func alert(about letters: DeadLetters) -> Alert {
+    func text(_ count: UInt64) -> String { count == 1 ? "1 dead letter" : "\(count) dead letters" }
+    func command(_ verb: String, _ flag: String = " --all") -> String {
+      "'clusterctl consumer dead-letters \(verb) \(letters.consumer)\(flag)'"
+    }
+    let sentences = [
+      (letters.count, "The consumer has failed to process events, and has \(text(letters.count))."),
+      (letters.expired, "Retention has deleted \(text(letters.expired)) that nobody had requeued."),
+    ]
+    let nextStep =
+      letters.count == 0
+      ? "Do the work of those events in another way, and end this alert with \(command("discard"))."
+      : """
+      See the errors with \(command("list", "")), and fix the cause. Then run \(command("requeue")), \
+      or give up on the events with \(command("discard")).
+      """
+    return Alert(
+      kind: .deadLetters, subject: letters.consumer,
+      message: sentences.filter { $0.0 > 0 }.map(\.1).joined(separator: " "), nextStep: nextStep,
+      time: letters.since)
   }
 
   func alert(about token: ExpiringToken) -> Alert {

@@ -18,6 +18,16 @@ public struct AlertReport: Sendable {
     public var reason: String
   }
 
+  public struct DeadLetters: Sendable {
+    public var consumer: String
+    var count: UInt64
+    /// The dead letters that retention has deleted, and that nobody has discarded.
+    var expired: UInt64
+    var since: Instant
+    /// When an event last became a dead letter, or a dead letter last expired.
+    var lastLoss: Instant
+  }
+
   public struct ExpiringToken: Sendable {
     public var id: String
     public var principal: String
@@ -46,6 +56,7 @@ public struct AlertReport: Sendable {
   /// This list and the following ones start with the item that has waited longest or expires first.
   public var recipients: [UnreachableRecipient] = []
   public var consumers: [ConsumerStatistics] = []
+  public var deadLetters: [DeadLetters] = []
   public var tokens: [ExpiringToken] = []
   public var authors: [LockedOutAuthor] = []
   package var buckets: [Alert] = []
@@ -54,7 +65,7 @@ public struct AlertReport: Sendable {
 }
 
 extension StateMachine {
-  /// Returns the current alerts. O(jobs + hosts + consumers + tokens).
+  /// Returns the current alerts. O(jobs + hosts + consumers + dead letters + tokens).
   ///
   /// - Parameter principal: the caller, who gets only the alerts that it may see. Nil for the node
   ///   itself.
@@ -71,6 +82,10 @@ extension StateMachine {
     report.consumers = consumerStatistics()
       .filter { $0.isLagging(at: report.now) && visibility.shows(name: $0.name) }
       .sorted { ($0.oldestPending ?? .epoch, $0.name) < ($1.oldestPending ?? .epoch, $1.name) }
+    report.deadLetters = consumers.resources.all.filter { visibility.shows(name: $0.name) }
+      .compactMap(AlertReport.DeadLetters.init).sorted {
+        ($0.since, $0.consumer) < ($1.since, $1.consumer)
+      }
     report.buckets = logArchive.buckets.filter { !$0.error.isEmpty }.map(report.alert(about:))
     if access.isOn, !self.visibility(for: principal, as: .admin).isLimited {
       report.tokens = expiringTokens(at: report.now)
@@ -141,6 +156,20 @@ extension StateMachine {
         id: token.id.text, principal: token.principal, end: token.end, isRenewable: isRenewable,
         isForWorkers: access.bindings(of: token.principal).contains { $0.grant.role == .worker })
     }
+  }
+}
+
+extension AlertReport.DeadLetters {
+  fileprivate init?(_ state: ConsumerState) {
+    let progress = state.progress
+    let times =
+      state.deadLetters.values.map(\.time)
+      + (progress.expiredLetters > 0 ? [progress.lastExpiry] : [])
+    guard let first = times.min(), let last = times.max() else { return nil }
+    self.init(
+      consumer: state.name, count: UInt64(state.deadLetters.count),
+      expired: progress.expiredLetters,
+      since: first, lastLoss: last)
   }
 }
 

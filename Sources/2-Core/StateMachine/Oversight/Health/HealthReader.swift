@@ -6,9 +6,10 @@ struct HealthReader {
   let now: Instant
   /// The cost so far, in the units of `Filter.maxWork`.
   var work = 0
+  var order: StartOrder
   private var served: [ReadyIndex.KindName: Bool] = [:]
 
-  init(at now: Instant) { self.now = now }
+  init(at now: Instant) { (self.now, order) = (now, StartOrder(at: now)) }
 
   mutating func hasWorker(for slot: Int32, in machine: StateMachine) -> Bool {
     let kind = Admission.kind(of: slot, in: machine)

@@ -8,7 +8,8 @@ extension JobHealth {
   /// if the execution is a failed part of it.
   public mutating func addWording(job: String, flow: String? = nil) {
     let (what, next) = sentences(job: job, flow: flow)
-    let because = cause.split(whereSeparator: \.isNewline).first.map { ": \($0)" } ?? ""
+    let lead = reason == .stopped ? ". It was disabled by" : ":"
+    let because = cause.split(whereSeparator: \.isNewline).first.map { "\(lead) \($0)" } ?? ""
     message = what.isEmpty ? "" : what + because + (because.last == "." ? "" : ".")
     nextStep = next
     if reason == .lastRunFailed, !subject.isEmpty {
@@ -103,6 +104,11 @@ extension JobHealth {
         Start the worker. Or clean up by hand, and cancel the step with 'clusterctl execution cancel \
         \(execution)'.
         """
+      )
+    case .noWorker where detail == "IMPORT":
+      return (
+        "\(run) is waiting for a suitable worker",
+        "Start the job's host and its worker. An imported job may need the files of that host."
       )
     case .noWorker:
       let subject = step.isEmpty ? "the job" : "the step's job"
@@ -205,6 +211,12 @@ extension JobHealth {
           "clusterctl host drain \(AlertReport.argument(subject)) --permanent"
         )
       case .frozen: ("A freeze has been in effect", "clusterctl unfreeze \(subject)", "")
+      case .importDisabled:
+        (
+          "The import set '\(subject)' has been disabled",
+          "clusterctl import enable \(AlertReport.argument(subject))",
+          "clusterctl import disable \(AlertReport.argument(subject)) --permanent"
+        )
       case .jobDisabled, nil:
         (
           "The job has been disabled", "clusterctl job enable \(job)",
@@ -212,10 +224,11 @@ extension JobHealth {
         )
       }
     let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "run '\(keep)'"
-    return (
-      "\(what) since \(sinceText), with no end time",
-      "End the stop with '\(end)'. If it is meant to last, \(advice)."
-    )
+    let next =
+      detail == JobStop.Kind.importDisabled.rawValue
+      ? "If cron or systemd runs these jobs, \(advice). Otherwise start them with '\(end)'."
+      : "End the stop with '\(end)'. If it is meant to last, \(advice)."
+    return ("\(what) since \(sinceText), with no end time", next)
   }
 
   private func sentencesForSkippedRuns(job: String) -> (what: String, next: String) {

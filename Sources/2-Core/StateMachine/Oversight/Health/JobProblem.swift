@@ -24,6 +24,8 @@ struct JobProblem: Sendable {
   var subject = ""
   /// The top-level execution, if `execution` is a failed part of it.
   var flow: RecordID?
+  /// The author and the note of a stop.
+  var cause = ""
 
   var notifyTime: Instant { grace.map { begins + $0 } ?? .distantFuture }
 
@@ -71,6 +73,6 @@ struct JobProblem: Sendable {
     JobHealth(
       state: state, reason: reason, sinceTime: since,
       execution: execution == .none ? "" : execution.text, host: host, count: count, limit: limit,
-      usualDuration: usualDuration, detail: detail, step: step, subject: subject)
+      usualDuration: usualDuration, detail: detail, step: step, cause: cause, subject: subject)
   }
 }

@@ -191,6 +191,9 @@ extension StateMachine {
       return part.failure
     }
     var failure = LastFailure(ended, attempt: execution.attempt, host: host(of: ended.last))
+    if version.follows(.importAdvice), ended.last.outcome == .lost, failure.error.isEmpty {
+      failure.error = ended.last.details.reason
+    }
     failure.isExcused = ended.state == .expired && isStopped(execution.job, in: execution.queue)
     if version.follows(.incidents), failure.attempt == 0, let flow = ended.flow?.value,
       flow.kind == .hosts, flow.failed.isEmpty, let host = flow.away.first

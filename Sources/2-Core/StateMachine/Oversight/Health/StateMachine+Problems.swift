@@ -273,6 +273,13 @@ extension StateMachine {
     problem.since = max(live.notBefore, lastResumption(of: live.job, in: live.queue))
     // A flow that has not begun needs no worker, unless it runs the steps of one host.
     let hasWorker = live.isReady ? reader.hasWorker(for: slot, in: self) : !waitsForHost(live)
+    if hasWorker {
+      problem.since = max(problem.since, reader.order.excusedUntil(slot, in: self))
+    } else if version.follows(.importAdvice),
+      jobs[version: live.version].definition.policy.isImported
+    {
+      problem.detail = "IMPORT"
+    }
     let limit = hasWorker ? policy.startWithin ?? StateMachine.usualWaitLimit : .zero
     (problem.reason, problem.limit) = hasWorker ? (.waitingTooLong, limit) : (.noWorker, nil)
     (problem.begins, problem.grace) = (problem.since + limit, policy.startLimit - limit)

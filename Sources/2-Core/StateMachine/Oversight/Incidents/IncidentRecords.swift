@@ -5,7 +5,7 @@ import Units
 /// Unicode characters, so it is safe to use in apply.
 struct IncidentID: Hashable, Sendable {
   enum Kind: String {
-    case job, hosts, queue, module, freeze, workers, placement, outage
+    case job, hosts, queue, module, freeze, workers, placement, outage, `import`
   }
 
   let text: String

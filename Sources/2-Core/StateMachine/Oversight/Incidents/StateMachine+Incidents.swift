@@ -23,6 +23,7 @@ struct OpenIncident: Sendable {
     case .hosts: "Jobs could not run because host '\(id.subject)' was unavailable."
     case .queue: "Jobs could not run because queue '\(id.subject)' was paused."
     case .module: "Jobs could not run because module '\(id.subject)' was disabled."
+    case .import: "Jobs could not run because import set '\(id.subject)' was disabled."
     case .freeze: "Jobs could not run because of freeze \(id.subject)."
     case .workers: "Jobs could not run because queue '\(id.subject)' had no worker."
     case .placement: "Jobs could not run because no worker matched '\(id.subject)'."

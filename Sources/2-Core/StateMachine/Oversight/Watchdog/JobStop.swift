@@ -8,6 +8,7 @@ package struct JobStop: Hashable, Sendable {
     case schedulePaused = "SCHEDULE_PAUSED"
     case scheduleDisabled = "SCHEDULE_DISABLED"
     case jobDisabled = "JOB_DISABLED"
+    case importDisabled = "IMPORT_DISABLED"
     case moduleDisabled = "MODULE_DISABLED"
     case queuePaused = "QUEUE_PAUSED"
     case frozen = "FROZEN"
@@ -16,6 +17,8 @@ package struct JobStop: Hashable, Sendable {
 
   /// After this time, a stop without an end is reported as forgotten.
   static let usualLimit = TimeSpan.hours(7 * 24)
+  /// The note of `import disable` begins with this text.
+  package static let importNote = "clusterctl import disable"
 
   package var kind: Kind
   /// The name or id with which the stop is lifted.
@@ -79,7 +82,15 @@ extension StateMachine {
     if !jobs[version: current].definition.isEnabled {
       let record = jobs[job: job].disableRecord
       let lasts = mayStayDisabled || record?.isPermanent == true
-      add(.jobDisabled, jobs[job: job].name, record?.since ?? updated, .epoch, lasts)
+      // Cron runs the jobs of a disabled import set, so enabling only this job would run it twice.
+      let isLeftToCron =
+        version.follows(.importAdvice) && jobs[version: current].definition.policy.isImported
+        && record?.note.utf8.starts(with: JobStop.importNote.utf8) != false
+      let labels = isLeftToCron ? jobs[version: current].definition.message.labels : []
+      let set = labels.first { $0.key == "import" }?.value
+      add(
+        set == nil ? .jobDisabled : .importDisabled, set ?? jobs[job: job].name,
+        record?.since ?? updated, .epoch, lasts)
     }
     if jobs[job: job].deletion == .moduleDisabled {
       let name = jobs[version: current].definition.module

@@ -117,9 +117,14 @@ extension StateMachine {
       return
     }
     if let stop = verdict.stop, verdict.isStopOverdue, !verdict.hasImposedPause {
-      found.append(
-        JobProblem(
-          reason: .stopped, since: stop.since, detail: stop.kind.rawValue, subject: stop.subject))
+      var problem = JobProblem(
+        reason: .stopped, since: stop.since, detail: stop.kind.rawValue, subject: stop.subject)
+      if version.follows(.importAdvice), [.jobDisabled, .importDisabled].contains(stop.kind),
+        let record = jobs[job: job].disableRecord, !record.author.isEmpty
+      {
+        problem.cause = record.author + (record.note.isEmpty ? "" : ": \(record.note)")
+      }
+      found.append(problem)
     }
     // A run may have ended since the leader reached its verdict.
     if let since = verdict.staleSince, since >= jobs[job: job].counts.statistics.lastSuccess.time,
@@ -176,6 +181,7 @@ extension JobProblem {
     switch JobStop.Kind(rawValue: detail) {
     case .frozen: return "freeze/\(subject)"
     case .hostDrained: return "hosts/\(subject)"
+    case .importDisabled: return "import/\(subject)"
     case .queuePaused: return "queue/\(subject)"
     case .moduleDisabled: return "module/\(subject)"
     default: return nil

@@ -14,6 +14,11 @@ extension StateMachine {
     if start.spec.kind == .backfill, version.follows(.backfillsReportRuns) {
       operation.runs = BackfillRuns()
     }
+    if start.spec.kind == .discardEvents, let id = start.spec.events?.target.id,
+      let index = consumers.resources.index(of: id), consumers[index].progress.expiredLetters > 0
+    {
+      consumers.change(index) { ($0.progress.expiredLetters, $0.progress.lastExpiry) = (0, .epoch) }
+    }
     announceOperation("operation.started", operation, by: command.principal, &output)
     if !operation.spec.ids.isEmpty {
       operation.tally = Tally(complete: UInt64(operation.spec.ids.count))

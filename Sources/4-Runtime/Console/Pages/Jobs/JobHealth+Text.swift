@@ -39,6 +39,7 @@ extension JobHealth {
     case .workerLost: "Restart the worker. If the host is permanently down, abandon the attempt."
     case .stopFailed:
       "Fix the launcher, or make sure that the command has ended and abandon the attempt."
+    case .noWorker where detail == "IMPORT", .stopped where detail == "IMPORT_DISABLED": nextStep
     case .noWorker: "Start a suitable worker, or edit the job to choose another host."
     case .waitingTooLong, .paused: "Open the execution to see what it is waiting for."
     case .stopped, .pauseImposed: "End the stop, or make it permanent if it is meant to last."
@@ -59,6 +60,7 @@ extension JobHealth {
   ///
   /// - Parameter execution: the execution that the health refers to, if it is still stored.
   func actions(_ job: JobSummary, _ execution: Execution?, _ context: RequestContext) -> HTML {
+    if detail == "IMPORT_DISABLED" { return "" }
     if isStop { return resumeButton(job, context) }
     let rights = job.rights(context)
     guard let execution, !execution.state.hasEnded else {

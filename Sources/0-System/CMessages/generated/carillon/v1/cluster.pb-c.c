@@ -1102,7 +1102,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[10] =
+static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[11] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED", 0 },
   { "UNHEALTHY_JOB", "CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB", 1 },
@@ -1114,13 +1114,15 @@ static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number
   { "IMPAIRED_NODE", "CARILLON__V1__ALERT__KIND__IMPAIRED_NODE", 7 },
   { "LOCKED_OUT_AUTHOR", "CARILLON__V1__ALERT__KIND__LOCKED_OUT_AUTHOR", 8 },
   { "FAILING_LOG_BUCKET", "CARILLON__V1__ALERT__KIND__FAILING_LOG_BUCKET", 9 },
+  { "DEAD_LETTERS", "CARILLON__V1__ALERT__KIND__DEAD_LETTERS", 10 },
 };
 static const ProtobufCIntRange carillon__v1__alert__kind__value_ranges[] = {
-{0, 0},{0, 10}
+{0, 0},{0, 11}
 };
-static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[10] =
+static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[11] =
 {
   { "ABSENT_HOST", 2 },
+  { "DEAD_LETTERS", 10 },
   { "EXPIRING_TOKEN", 5 },
   { "FAILING_LOG_BUCKET", 9 },
   { "IMPAIRED_NODE", 7 },
@@ -1138,9 +1140,9 @@ const ProtobufCEnumDescriptor carillon__v1__alert__kind__descriptor =
   "Kind",
   "Carillon__V1__Alert__Kind",
   "carillon.v1",
-  10,
+  11,
   carillon__v1__alert__kind__enum_values_by_number,
-  10,
+  11,
   carillon__v1__alert__kind__enum_values_by_name,
   1,
   carillon__v1__alert__kind__value_ranges,

@@ -300,7 +300,7 @@ const ProtobufCEnumDescriptor carillon__v1__consumer__mode__descriptor =
   carillon__v1__consumer__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[37] =
+static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[38] =
 {
   {
     "name",
@@ -746,6 +746,18 @@ static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "expired_dead_letters",
+    46,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, expired_dead_letters),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   7,   /* field[7] = acknowledge_timeout */
@@ -762,6 +774,7 @@ static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   25,   /* field[25] = dead_letters */
   22,   /* field[22] = delivered_offset */
   9,   /* field[9] = description */
+  37,   /* field[37] = expired_dead_letters */
   4,   /* field[4] = filter */
   1,   /* field[1] = id */
   24,   /* field[24] = in_flight */
@@ -790,7 +803,7 @@ static const ProtobufCIntRange carillon__v1__consumer__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 30, 21 },
-  { 0, 37 }
+  { 0, 38 }
 };
 const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
 {
@@ -800,7 +813,7 @@ const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
   "Carillon__V1__Consumer",
   "carillon.v1",
   sizeof(Carillon__V1__Consumer),
-  37,
+  38,
   carillon__v1__consumer__field_descriptors,
   carillon__v1__consumer__field_indices_by_name,
   2,  carillon__v1__consumer__number_ranges,

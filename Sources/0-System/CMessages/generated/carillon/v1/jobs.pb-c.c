@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[86] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[87] =
 {
   {
     "name",
@@ -1440,6 +1440,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[86] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "order_group",
+    99,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, order_group),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1493,6 +1505,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   51,   /* field[51] = next_run_skipped */
   39,   /* field[39] = next_run_time */
   59,   /* field[59] = notify */
+  86,   /* field[86] = order_group */
   52,   /* field[52] = owner */
   24,   /* field[24] = payload_schema */
   21,   /* field[21] = placement */
@@ -1529,12 +1542,13 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
   { 80, 71 },
-  { 0, 86 }
+  { 99, 86 },
+  { 0, 87 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1544,10 +1558,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  86,
+  87,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  3,  carillon__v1__job__number_ranges,
+  4,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -4439,7 +4453,7 @@ const ProtobufCMessageDescriptor carillon__v1__execute_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__execute_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[10] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[11] =
 {
   {
     "jobs",
@@ -4561,10 +4575,23 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "expected_versions",
+    15,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_UINT64,
+    offsetof(Carillon__V1__ApplyJobsRequest, n_expected_versions),
+    offsetof(Carillon__V1__ApplyJobsRequest, expected_versions),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_jobs_request__field_indices_by_name[] = {
   8,   /* field[8] = commit */
   9,   /* field[9] = compare_only */
+  10,   /* field[10] = expected_versions */
   0,   /* field[0] = jobs */
   4,   /* field[4] = outdated_schedules */
   2,   /* field[2] = owner */
@@ -4578,7 +4605,7 @@ static const ProtobufCIntRange carillon__v1__apply_jobs_request__number_ranges[2
 {
   { 1, 0 },
   { 10, 5 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
 {
@@ -4588,7 +4615,7 @@ const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
   "Carillon__V1__ApplyJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyJobsRequest),
-  10,
+  11,
   carillon__v1__apply_jobs_request__field_descriptors,
   carillon__v1__apply_jobs_request__field_indices_by_name,
   2,  carillon__v1__apply_jobs_request__number_ranges,

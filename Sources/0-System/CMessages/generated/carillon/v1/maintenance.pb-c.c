@@ -587,7 +587,7 @@ const ProtobufCEnumDescriptor carillon__v1__diagnose_response__verdict__descript
   carillon__v1__diagnose_response__verdict__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_descriptors[9] =
 {
   {
     "node",
@@ -673,20 +673,46 @@ static const ProtobufCFieldDescriptor carillon__v1__diagnose_response__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "subject",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DiagnoseResponse, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_loss_time",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__DiagnoseResponse, last_loss_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__diagnose_response__field_indices_by_name[] = {
   6,   /* field[6] = advisory */
   1,   /* field[1] = check */
   3,   /* field[3] = finding */
+  8,   /* field[8] = last_loss_time */
   5,   /* field[5] = measured */
   0,   /* field[0] = node */
   4,   /* field[4] = remedy */
+  7,   /* field[7] = subject */
   2,   /* field[2] = verdict */
 };
 static const ProtobufCIntRange carillon__v1__diagnose_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__diagnose_response__descriptor =
 {
@@ -696,7 +722,7 @@ const ProtobufCMessageDescriptor carillon__v1__diagnose_response__descriptor =
   "Carillon__V1__DiagnoseResponse",
   "carillon.v1",
   sizeof(Carillon__V1__DiagnoseResponse),
-  7,
+  9,
   carillon__v1__diagnose_response__field_descriptors,
   carillon__v1__diagnose_response__field_indices_by_name,
   1,  carillon__v1__diagnose_response__number_ranges,

@@ -130,6 +130,7 @@ struct  Carillon__V1__Consumer
   Google__Protobuf__Timestamp *last_delivery_time;
   protobuf_c_boolean lagging;
   ProtobufCBinaryData author;
+  uint64_t expired_dead_letters;
   Carillon__V1__Consumer__StartCase start_case;
   union {
     uint64_t start_offset;
@@ -138,7 +139,7 @@ struct  Carillon__V1__Consumer
 };
 #define CARILLON__V1__CONSUMER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__consumer__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL}, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0, {0,NULL}, 0, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
 
 
 struct  Carillon__V1__CreateConsumerRequest

@@ -144,10 +144,12 @@ struct  Carillon__V1__DiagnoseResponse
   ProtobufCBinaryData remedy;
   Google__Protobuf__Duration *measured;
   protobuf_c_boolean advisory;
+  ProtobufCBinaryData subject;
+  Google__Protobuf__Timestamp *last_loss_time;
 };
 #define CARILLON__V1__DIAGNOSE_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__diagnose_response__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__DIAGNOSE_RESPONSE__VERDICT__VERDICT_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0 }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__DIAGNOSE_RESPONSE__VERDICT__VERDICT_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__SetLogLevelRequest

@@ -1,0 +1,116 @@
+import Units
+
+/// Decides which late runs of an order group wait for its earlier runs (decision 0091). It stores
+/// nothing, so every leader reaches the same result. An instance serves one state at one instant.
+struct StartOrder {
+  /// An earlier run, and the time until which a late run waits for it. That time may have passed.
+  struct Wait: Sendable {
+    var predecessor: RecordID
+    var until: Instant
+  }
+
+  private struct Group {
+    /// The scheduled runs that have started, or that are about to. The latter have no `start`.
+    var runs: [(id: RecordID, due: Instant, start: Instant?)] = []
+    /// The earliest scheduled time that the scheduler has not decided yet.
+    var undecided = Instant.distantFuture
+    var lastEnd = Instant.epoch
+  }
+
+  /// How long a run waits for the scheduler to create the earlier runs.
+  private static let schedulerGrace = TimeSpan.minutes(1)
+
+  let now: Instant
+  /// The keys of these two are the module and the name of a group.
+  private var jobs: [[String]: [Int32]]?
+  private var groups: [[String]: Group] = [:]
+
+  init(at now: Instant) { self.now = now }
+
+  /// Returns the longest wait of an execution, or nil if it has none. The first call for a late run
+  /// takes O(jobs).
+  mutating func wait(of slot: Int32, in machine: StateMachine) -> Wait? {
+    guard let (group, limit) = group(of: slot, in: machine) else { return nil }
+    let due = machine.executions[slot].due
+    var waits = group.runs.filter { $0.due < due }.map {
+      Wait(predecessor: $0.id, until: ($0.start ?? now) + (due - $0.due))
+    }
+    if group.undecided < due {
+      let until = machine.executions[slot].created + Self.schedulerGrace
+      waits.append(Wait(predecessor: .none, until: until))
+    }
+    return waits.max { $0.until < $1.until }.map {
+      Wait(predecessor: $0.predecessor, until: min($0.until, limit))
+    }
+  }
+
+  /// Returns the time up to which an execution's wait is no reason for an alert. A run whose
+  /// predecessor has just ended needs a moment to start.
+  mutating func excusedUntil(_ slot: Int32, in machine: StateMachine) -> Instant {
+    guard let (group, _) = group(of: slot, in: machine) else { return .epoch }
+    let released = Self.isAboutToStart(slot, in: machine) ? group.lastEnd : .epoch
+    return max(released, wait(of: slot, in: machine)?.until ?? .epoch)
+  }
+
+  /// Returns the group of a late scheduled run, and the time at which its wait ends at the latest. A
+  /// run that waited any longer would make its schedule skip or delay a run that is on time.
+  private mutating func group(of slot: Int32, in machine: StateMachine) -> (Group, Instant)? {
+    guard machine.executions[slot].schedule != .none,
+      let key = Self.key(of: machine.executions[slot].job, in: machine),
+      case let live = machine.executions[slot], live.role.isRegular, live.attempt == 0,
+      let index = machine.schedules.index(of: live.schedule),
+      case let schedule = machine.schedules[index],
+      now > live.due + schedule.jitter + schedule.lateness
+    else { return nil }
+    if jobs == nil {
+      let members = machine.jobs.order.compactMap { job in
+        Self.key(of: job, in: machine).map { ($0, [job]) }
+      }
+      jobs = Dictionary(members, uniquingKeysWith: +)
+    }
+    let group = groups[key] ?? Self.group(ofJobs: jobs?[key] ?? [], in: machine)
+    groups[key] = group
+    let next = schedule.isActive ? schedule.nextRun : nil
+    return (group, (next ?? .distantFuture) - schedule.lateness)
+  }
+
+  static func key(of job: Int32, in machine: StateMachine) -> [String]? {
+    let current = machine.jobs[job: job].current
+    guard current >= 0, !machine.jobs[version: current].definition.policy.orderGroup.isEmpty
+    else { return nil }
+    let definition = machine.jobs[version: current].definition
+    return [definition.module, definition.policy.orderGroup]
+  }
+
+  private static func group(ofJobs jobs: [Int32], in machine: StateMachine) -> Group {
+    var group = Group()
+    for job in jobs {
+      let statistics = machine.jobs[job: job].counts.statistics
+      group.lastEnd = max(group.lastEnd, statistics.lastCompletion, statistics.lastFailure.time)
+      for schedule in machine.scheduleIndexes(of: job).map({ machine.schedules[$0] }) {
+        if schedule.isActive, let next = schedule.next {
+          group.undecided = min(group.undecided, next)
+        }
+        for slot in schedule.live.compactMap({ machine.executions.slot(of: $0) }) {
+          let live = machine.executions[slot]
+          guard live.role.isRegular else { continue }
+          // A retry does not extend the wait.
+          if live.phase == .running, live.attempt == 1 {
+            group.runs.append((live.id, live.due, live.granted))
+          } else if live.attempt == 0, isAboutToStart(slot, in: machine) {
+            group.runs.append((live.id, live.due, nil))
+          }
+        }
+      }
+    }
+    return group
+  }
+
+  /// Whether only the order keeps a run from starting. A run that waits for anything else holds
+  /// nothing back, because nothing limits that wait.
+  private static func isAboutToStart(_ slot: Int32, in machine: StateMachine) -> Bool {
+    machine.executions[slot].isReady && Admission.waitReason(of: slot, in: machine) == nil
+      && (!machine.hasGates(slot) || machine.firstClosed(of: machine.allGates(of: slot)) == nil)
+      && !Admission.workers(for: slot, in: machine).free.isEmpty
+  }
+}
