@@ -418,9 +418,9 @@ groups:
       - alert: CarillonConsumerDeadLetters
         expr: |
           max by (job, consumer) (last_over_time(carillon_consumer_dead_letters[2m])) > 0
-        for: 15m
+        for: 5m
         labels:
-          severity: info
+          severity: warning
         annotations:
           summary: >-
             {{ $labels.job }}: failed events of consumer {{ $labels.consumer }} waiting to be requeued or

@@ -3,6 +3,8 @@
 /// between the retries of one call.
 public struct HookHeaders: Hashable, Sendable {
   public static let metadataKey = "hook-headers"
+  /// The metadata key with which the gateway passes on a call that it has rejected, to have it counted.
+  public static let rejectedKey = "hook-rejected"
   public static let gitHubEvent = "x-github-event"
   public static let gitLabToken = "x-gitlab-token"
   public static let standardID = "webhook-id"

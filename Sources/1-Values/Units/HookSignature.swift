@@ -19,9 +19,12 @@ public struct HookSignature: Hashable, Sendable {
     self.code = code
   }
 
-  /// - Parameter value: 32 bytes in hexadecimal or base64, with an optional `sha256=` prefix.
+  /// - Parameter value: 32 bytes in hexadecimal or base64, with an optional `sha256=` or `v1=` prefix.
+  ///   Of a comma-separated list, such as PagerDuty's, the first item is read.
   public init?(header: String, value: String) {
-    let text = Bytes(value.utf8.dropFirst(value.hasPrefix("sha256=") ? 7 : 0).prefix(65))
+    let label = ["sha256=", "v1="].first(where: value.hasPrefix) ?? ""
+    let text = Bytes(
+      value.utf8.dropFirst(label.count).prefix(65).prefix { $0 != UInt8(ascii: ",") })
     let digits = text.compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
     let code: Bytes? =
       text.count == 64 && digits.count == 64

@@ -94,8 +94,7 @@ public enum HookScheme: Hashable, Sendable {
   /// Returns the values with this label in the signature's header.
   private func items(_ label: String, in headers: HookHeaders) -> [String] {
     let text = headers[header] ?? ""
-    if label.isEmpty { return [text] }
-    return text.split { $0 == " " || $0 == "," && self == .stripe }
+    return text.split { $0 == " " || $0 == "," && label != "v1," }
       .filter { $0.hasPrefix(label) }.map { String($0.dropFirst(label.count)) }
   }
 }

@@ -10,6 +10,7 @@ internal import Units
 struct ServiceContext {
   let node: Node
   let schemas = SchemaCache()
+  let hookRejections = HookRejections()
   let bundles: BundleInspector
   let logs: LogReader
 

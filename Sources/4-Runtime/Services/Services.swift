@@ -12,7 +12,8 @@ public enum Services {
     node.clientFailure = { [unowned node] in $0.failure($0.sentence(namingPeopleIn: node.access)) }
     let context = ServiceContext(node: node)
     let diagnosis = Diagnosis(
-      node: node, probe: HostProbe(node: node), buckets: BucketTransfers(node, patience: 3))
+      node: node, probe: HostProbe(node: node), buckets: BucketTransfers(node, patience: 3),
+      hookRejections: context.hookRejections)
     JobService(context: context).register(into: &router)
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)

@@ -341,10 +341,10 @@ tests:
   - name: dead letters of a consumer that stay, and some that are requeued in time
     interval: 1m
     input_series:
-      - {series: 'carillon_consumer_dead_letters{consumer="a", instance="n1"}', values: 1x15}
-      - {series: 'carillon_consumer_dead_letters{consumer="b", instance="n1"}', values: 1x14 0}
+      - {series: 'carillon_consumer_dead_letters{consumer="a", instance="n1"}', values: 1x5}
+      - {series: 'carillon_consumer_dead_letters{consumer="b", instance="n1"}', values: 1x4 0}
     promql_expr_test:
-      - {eval_time: 14m30s, expr: *firing}
-      - eval_time: 15m
+      - {eval_time: 4m30s, expr: *firing}
+      - eval_time: 5m
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonConsumerDeadLetters", consumer="a"}', value: 1}]

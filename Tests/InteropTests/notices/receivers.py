@@ -68,7 +68,9 @@ class MailServer:
         self.logins.append(login)
         if login.password.decode() == self.password:
             return AuthResult(success=True)
-        return AuthResult(success=False, handled=False, message=f"535 {login.password} is wrong")
+        return AuthResult(
+            success=False, handled=False, message=f"535 5.7.8 {login.password} is wrong"
+        )
 
     async def pause(self, command):
         if self.hangs_at == command:

@@ -49,7 +49,7 @@ class Mail(NoticeCase):
     def test_a_wrong_password_is_not_shown(self):
         server = self.serve(MailServer(PASSWORD))
         self.log_in(f"smtp://localhost:{server.port}", "battery-staple")
-        self.assertNotIn("battery", self.refused(TEST, "rejected the login with code 535"))
+        self.assertNotIn("battery", self.refused(TEST, "rejected the login with code 535 5.7.8:"))
         self.log_in(f"smtp://localhost:{server.port}")
         self.refused(
             "notification setup --from nobody --smtp-password-file -", "--from: ", given="other"

@@ -24,6 +24,8 @@ BODY = b'{"ref": "main"}'
 ROUTES = {
     "github": {"headers": ["X-GitHub-Delivery"]},
     "gitlab": {"signatureScheme": "gitlab-token"},
+    "pagerduty": {"signatureHeader": "X-PagerDuty-Signature", "event": "paged"},
+    "lossy": {},
     "standard": {"signatureScheme": "standard-webhooks"},
     "grafana": {"signatureHeader": "X-Signature", "timestampHeader": "X-Time"},
     **{
@@ -157,6 +159,53 @@ class Senders(unittest.TestCase):
         headers = signed("stripe", "a=1") | FORM
         self.assertEqual(self.call("stripe", headers, "a=1").status, 415)
         self.assertEqual(self.call("stripe", headers | signed("slack", "a=1"), "a=1").status, 400)
+
+    def test_slack_checks_the_certificate_without_a_signature(self):
+        answer = self.call("slack", FORM, "ssl_check=1&token=x")
+        self.assertEqual((answer.status, answer.body), (200, b""))
+        self.assertEqual(self.call("slack", FORM, "command=go").status, 415)
+
+    def test_pagerduty_may_send_several_signatures_a_bom_and_half_a_character(self):
+        body = '\ufeff{"text": "a\\ud83d"}'
+        right = hmac.digest(SECRET.encode(), body.encode(), "sha256").hex()
+        for value, status in (f"v1={'0' * 64},v1={right}", 200), (f"v1={'0' * 64}", 401):
+            answer = self.call("pagerduty", {"X-PagerDuty-Signature": value}, body)
+            self.assertEqual(answer.status, status, answer.body)
+        (event,) = self.admin.ok("GET", "/events/paged")["events"]
+        self.assertEqual(event["payload"], {"text": "a\ufffd"})
+
+    def test_only_correctly_signed_rejections_open_an_incident(self):
+        def send(secret):
+            for route, body, more, status in [
+                ("lossy", json.dumps("x" * 300_000), {}, 413),
+                ("lossy", "{", {}, 400),
+                ("lossy", "payload=1", FORM, 415),
+                ("lossy?validateOnly=true", "{", {}, 400),
+            ]:
+                value = hmac.digest(secret.encode(), body.encode(), "sha256").hex()
+                answer = self.call(route, {"X-Hub-Signature-256": value} | more, body)
+                self.assertIn(answer.status, [status] if secret == SECRET else [status, 401])
+
+        def counted():
+            found = re.findall(r"m/lossy: Node \w+ has rejected (\d+)", self.ctl("doctor || true"))
+            return sum(map(int, found))
+
+        send(WRONG)
+        self.assertEqual(counted(), 0)
+        send(SECRET)
+        self.assertEqual(counted(), 3)
+        self.ctl("notification setup --operators ops@example.org")
+        eventually("the incident", lambda: "hooks/m/lossy" in self.ctl("incident list"))
+
+    def test_a_dead_letter_is_an_alert_until_it_is_discarded(self):
+        self.ctl("consumer create failing --events 'bad:*'")
+        self.ctl("event publish bad:one")
+        self.ctl(f"consumer reject failing --final {self.ctl('consumer fetch failing -o name')}")
+        advice = "clusterctl consumer dead-letters discard failing --all"
+        for command in "status", "doctor || true":
+            self.assertIn(advice, self.ctl(command))
+        self.ctl(advice.removeprefix("clusterctl ") + " --yes")
+        self.assertNotIn(advice, self.ctl("status"))
 
     def test_each_scheme_accepts_only_its_own_proof(self):
         now, github = int(time.time()), {"X-Hub-Signature-256": "sha256=" + code().hex()}

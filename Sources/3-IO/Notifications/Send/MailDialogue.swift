@@ -41,8 +41,12 @@ struct MailDialogue {
     switch step {
     case .quit: return
     case .greeting: what = "the connection: \(reply)"
-    // The reply is not quoted, because it may repeat part of the credentials.
-    case .login: what = "the login with code \(code): check the user name and password"
+    case .login:
+      // Only the codes are quoted (RFC 3463), because the text may repeat part of the credentials.
+      let status = masked.dropFirst(4).prefixMatch(of: /[45]\.[0-9]{1,3}\.[0-9]{1,3}\b/)
+      what =
+        "the login with code \(code)\(status.map { " \($0.output)" } ?? ""): check the user name and "
+        + "password, and that the server allows logins with a password"
     case .sender: what = "the sender: \(reply)"
     case .data, .content: what = "the email: \(reply)"
     case .recipient(let address):

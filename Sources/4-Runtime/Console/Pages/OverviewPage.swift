@@ -48,7 +48,9 @@ enum OverviewPage {
         actions: context.button("View cluster", .cluster, for: .viewer))
     }
     // Lost events cannot be recovered, so they are shown but do not count as needing attention.
-    let withDeadLetters = withAlerts.count { $0.deadLetters > 0 && (alerts == nil || !$0.lagging) }
+    let withDeadLetters = withAlerts.count {
+      $0.hasDeadLetterAlert && (alerts == nil || !$0.lagging)
+    }
     func count(_ kind: Alert.Kind) -> UInt64 { alerts?.count(of: kind) ?? 0 }
     let needy = sentence(about: [
       (summary.count("NEEDS_ATTENTION"), "job"), (count(.absentHost), "host"),

@@ -32,24 +32,11 @@ extension RESTAPI {
     }
   }
 
-  /// Replaces NUL and lone surrogates with U+FFFD in the texts that only people read. Cutting a
-  /// string in JavaScript can leave half of a surrogate pair.
+  /// Replaces NUL and lone surrogates with U+FFFD in the texts that only people read.
   static func repairingTexts(in body: Bytes) -> Bytes {
     var repaired = body
-    func unit(at index: Int) -> UInt16? {
-      guard index + 6 <= body.count, body[index...].starts(with: #"\u"#.utf8) else { return nil }
-      return UInt16(String(decoding: body[index + 2..<index + 6], as: UTF8.self), radix: 16)
-    }
     for pointer in ["/fail/error", "/chunk/text", "/progress/message"] {
-      var rest = body[range(of: pointer, in: body)]
-      while let index = rest.firstIndex(of: UInt8(ascii: "\\")) {
-        let code = unit(at: index) ?? 1
-        let isPair = UTF16.isLeadSurrogate(code) && UTF16.isTrailSurrogate(unit(at: index + 6) ?? 0)
-        if code == 0 || UTF16.isSurrogate(code) && !isPair {
-          repaired.replaceSubrange(index + 2..<index + 6, with: "fffd".utf8)
-        }
-        rest = rest[index...].dropFirst(isPair ? 12 : 2)
-      }
+      JSON.repairEscapes(in: range(of: pointer, in: body), of: &repaired, includingNUL: true)
     }
     return repaired
   }

@@ -20,6 +20,8 @@ final class RESTAPI: Sendable {
     let target: RequestTarget
     let values: [ArraySlice<UInt8>]
     let options: CallOptions
+    /// A hook's unsupported content type, which is reported after the body has been read.
+    var refusal: HTTPProblem?
   }
 
   static let documentPath = RouteTable.prefix + "openapi.json"
@@ -66,11 +68,19 @@ final class RESTAPI: Sendable {
         head, methods.filter { m in resource.routes.contains { $0.answers(m) } }.map(\.rawValue))
     }
     guard route.transfer != .unavailable else { throw RESTAPI.needsGRPC(route) }
-    if route.transfer != .upload { try node.bodies.check(head, of: route) }
+    var refusal: HTTPProblem?
+    do throws(HTTPProblem) {
+      if route.transfer != .upload { try node.bodies.check(head, of: route) }
+    } catch {
+      guard route.isHook, error.status == .unsupportedMediaType else { throw error }
+      refusal = error
+    }
     var options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
     if route.isHook { options.pass(toHook: head.headerFields) }
     return .call(
-      Call(resource: resource, route: route, target: target, values: values, options: options))
+      Call(
+        resource: resource, route: route, target: target, values: values, options: options,
+        refusal: refusal))
   }
 
   func respond(to request: Request, _ plan: Plan) async throws -> Response {
@@ -81,6 +91,7 @@ final class RESTAPI: Sendable {
     return try await node.withBody(of: request) { body in
       // The body is read first, so that the client can use its connection again.
       if let rejection = newWork.rejection(of: call.route) { return rejection }
+      if call.route.isHook { return try await hook(request.head, call, body: body) }
       if let patch = mergePatch(in: body, request.head, call) {
         return try await apply(patch, request.head, call)
       }
@@ -93,6 +104,42 @@ final class RESTAPI: Sendable {
         try await unary(encode(call, request.head, body: body), request.head, call, body: body)
       }
     }
+  }
+
+  private func hook(_ head: HTTPRequest, _ call: Call, body: Bytes) async throws -> Response {
+    // Slack does not sign the request with which it checks the certificate.
+    if head.isForm, body.count <= 1_024,
+      body.split(separator: UInt8(ascii: "&")).contains(where: {
+        $0.elementsEqual("ssl_check=1".utf8)
+      })
+    {
+      return Response(status: .ok)
+    }
+    let message: Bytes
+    do {
+      if let refusal = call.refusal { throw refusal }
+      message = try encode(call, head, body: body)
+    } catch {
+      await reportRejection(call, body: body)
+      throw error
+    }
+    return try await unary(message, head, call, body: body)
+  }
+
+  /// Lets the node count a rejected call. Only the node can tell whether its signature is right.
+  private func reportRejection(_ call: Call, body: Bytes) async {
+    guard call.options.metadata[HookSignature.metadataKey] != nil, body.count < RESTAPI.maxRequest,
+      !call.target.parameters.contains(where: { $0.name.hasPrefix("validate") })
+    else { return }
+    var (request, options) = (CallHookRequest(), call.options)
+    let names = call.values.map {
+      String(decoding: PercentCoding.decode(bytes: $0).bytes, as: UTF8.self)
+    }
+    (request.module, request.route) = (names.first ?? "", names.last ?? "")
+    // A node of an earlier release ignores the metadata, and must not publish the event.
+    (request.payload, request.validateOnly) = (body, true)
+    options.metadata.add(HookHeaders.rejectedKey, "true")
+    _ = try? await node.unary(call.route.method, request.encoded(), options)
   }
 
   /// Returns the encoded gRPC request for the call.
@@ -256,8 +303,8 @@ extension HTTPRequest {
   var contentLength: Int? { headerFields[.contentLength].map { Int($0) ?? .max } }
   var hasBody: Bool { contentLength ?? 0 > 0 || headerFields.contains(.transferEncoding) }
   /// Other forms are not accepted, because a page of any site could make a browser send them.
-  var isSlackForm: Bool {
+  var isSlackForm: Bool { isForm && headerFields.contains(.named(HookHeaders.slackSignature)) }
+  fileprivate var isForm: Bool {
     JSONBodies.mediaType(of: self) == "application/x-www-form-urlencoded"
-      && headerFields.contains(.named(HookHeaders.slackSignature))
   }
 }

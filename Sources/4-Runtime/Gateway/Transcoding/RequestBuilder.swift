@@ -35,7 +35,9 @@ struct RequestBuilder {
       do { return try JSONSlice(validating: body) } catch { throw error.failure(field: "body") }
     }
     if let field = route.jsonBody {
-      if !isForm { _ = try parse() }
+      if !isForm, !route.isHook || (try? JSON.validate(JSON.repaired(hookBody: body))) == nil {
+        _ = try parse()
+      }
       var bytes = Bytes()
       bytes.appendField(field.number, content: body)
       return try draft.set(field, to: bytes, at: place)

@@ -11,6 +11,7 @@ struct Diagnosis {
   let node: Node
   let probe: HostProbe
   let buckets: BucketTransfers
+  let hookRejections: HookRejections
 
   /// How long to wait for the other members to report their status.
   static let memberPatience = TimeSpan.seconds(2)
@@ -139,6 +140,7 @@ struct Diagnosis {
     }
     facts.time = node.clockWarning.map { .bad($0.text, Node.clockRemedy) }
     facts.trial = node.trial
+    facts.hooks = hookRejections.findings(of: own.name, at: facts.now)
     facts.awaitsRestart =
       node.readMachine { machine in
         machine.allSessions.contains {

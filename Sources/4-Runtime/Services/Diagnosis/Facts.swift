@@ -99,6 +99,8 @@ struct Facts {
   /// Set while the cluster's time and this node's system clock disagree.
   var time: Finding?
   var bucketAccess: Finding?
+  /// One finding for each route of which this node has rejected correctly signed calls.
+  var hooks: [DiagnoseResponse] = []
   /// The leader's own status, or nil if no leader responded.
   var leaderStatus: ClusterStatus?
   var leaderWarnings: [Warning] { leaderStatus?.codedWarnings ?? [] }

@@ -31,6 +31,11 @@ extension Findings {
     warning(about: .laggingConsumer, facts.alerts?.consumers.map(\.name), "Also lagging")
   }
 
+  var deadLetters: Finding? {
+    warning(
+      about: .deadLetters, facts.alerts?.deadLetters.map(\.consumer), "Also with dead letters")
+  }
+
   var authors: Finding? {
     warning(about: .lockedOutAuthor, facts.alerts?.authors.map(\.name), "Also locked out")
   }

@@ -2,7 +2,7 @@ internal import Messages
 internal import Units
 
 /// The checks of `clusterctl doctor` (docs/operate/doctor.md), as pure
-/// functions of the facts. Each check has at most one finding per node. Findings about the whole
+/// functions of the facts. Each check has at most one finding per node and subject. Findings about the whole
 /// cluster have no node name.
 struct Findings {
   let facts: Facts
@@ -20,7 +20,8 @@ struct Findings {
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
       starts?.of("", "starts"),
       isolation?.of("", "isolation"), jobs?.of("", "jobs"), hosts?.of("", "hosts"),
-      notifications?.of("", "notices"), consumers?.of("", "consumers"), tokens?.of("", "tokens"),
+      notifications?.of("", "notices"), consumers?.of("", "consumers"),
+      deadLetters?.of("", "dead-letters"), tokens?.of("", "tokens"),
       authors?.of("", "authors"), teams?.of("", "teams"), bucket?.of("", "bucket"),
       backup?.of("", "backup"), operators?.of("", "operators"), heartbeat?.of("", "heartbeat"),
     ]
@@ -42,7 +43,7 @@ struct Findings {
       trial?.of(name, "trial"), facts.time?.of(name, "time"), restart?.of(name, "restart"),
       facts.bucketAccess?.of(name, "bucket"),
     ]
-    return found.compactMap { $0 }
+    return found.compactMap { $0 } + facts.hooks
   }
 
   /// Lists up to eight names, followed by the number of remaining ones.

@@ -49,11 +49,13 @@ final class SelfCheck {
   /// members, and a silent worker through its host and its jobs.
   static func problems(in responses: [DiagnoseResponse]) -> [ClusterFinding] {
     var keys: Set<String> = []
-    return responses.filter {
+    // Several nodes may have rejected calls of one hook, and the newest rejection is reported.
+    return responses.sorted { $0.lastLossTime ?? .epoch > $1.lastLossTime ?? .epoch }.filter {
       $0.verdict != .good && !$0.advisory && !["quorum", "workers"].contains($0.check)
     }.map {
       ClusterFinding(
-        check: $0.check, subject: $0.node, isSevere: $0.verdict == .bad, message: $0.finding,
+        check: $0.check, subject: $0.subject.isEmpty ? $0.node : $0.subject,
+        isSevere: $0.verdict == .bad, message: $0.finding,
         nextStep: $0.remedy)
     }.filter { keys.insert($0.key).inserted }
   }

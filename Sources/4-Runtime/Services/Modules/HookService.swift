@@ -28,13 +28,10 @@ struct HookService {
     context.node.serve(into: &router, HookService.method, .write, checksLargeRequests: true) {
       call in
       let headers = HookHeaders(metadata: call.metadata[HookHeaders.metadataKey] ?? "")
-      let isSlack = headers[HookHeaders.slackSignature] != nil
       context.handle(call, HookService.method, .callHook) { command in
         authenticate(command, call, headers)
-      } _: { (body, _) throws(Failure) in
-        let payload = try CallHookRequest(decoding: body).payload
-        if !isSlack || !SlackBody.isForm(payload) { try Checks.json(payload, "", at: "payload") }
-        return nil
+      } _: { (_, _) in
+        nil
       }
     }
   }
@@ -47,7 +44,7 @@ struct HookService {
     let command = keeping(headers, in: command, request)
     guard let (module, route) = node.readMachine({ $0.signedRoute(of: request) }) else {
       let hasRole = call.requester.principal.rights.has(.publisher)
-      return hasRole ? submit(command, request, call) : call.fail(HookService.unknownSigner)
+      return hasRole ? submit(command, call) { _ in } : call.fail(HookService.unknownSigner)
     }
     func refuse(_ failure: Failure) {
       let mayKnow = node.readMachine { $0.denial(of: command) } == nil
@@ -74,15 +71,31 @@ struct HookService {
           signature.header, String(decoding: Base64.encode(signature.code), as: UTF8.self))
       }
       let (scheme, now) = (route.scheme, node.wallClock)
+      let isRejected = call.metadata[HookHeaders.rejectedKey] != nil
+      func count(_ failure: Failure) {
+        // The client or the gateway repeats a call that ends with one of these codes.
+        let isOpen = [.unavailable, .cancelled, .deadlineExceeded, .unknown].contains(failure.code)
+        guard !isOpen, isRejected || !request.validateOnly else { return }
+        // The message about a schema may quote the body.
+        let reason =
+          failure.reason == .schemaMismatch
+          ? "the body violates the event's schema" : failure.message
+        context.hookRejections.add(
+          "\(module)/\(route.route)", reason: reason, at: node.wallClock, logger: node.logger)
+      }
       context.checkOffLoop(bytes: command.body.count, refused: { call.fail($0) }) {
         (verdict: HookScheme.Verdict) in
-        switch verdict {
-        case .valid where scheme == .slack:
-          submit(fromSlack: signed(command, with: route.secret, call), request, call)
-        case .valid: submit(signed(command, with: route.secret, call), request, call)
-        case .invalid: refuse(mismatch)
-        case .expired: call.fail(HookService.expired)
+        if verdict == .invalid { return refuse(mismatch) }
+        if verdict == .expired {
+          count(HookService.expired)
+          return call.fail(HookService.expired)
         }
+        if scheme == .slack, let challenge = SlackBody.challenge(in: request.payload) {
+          let answer = PublishEventsResponse(challenge: challenge).encoded()
+          return call.finish(NodeAnswer(.success(answer), at: node.appliedPosition))
+        }
+        submit(
+          signed(command, with: route.secret, call), call, isSlack: scheme == .slack, failed: count)
       } work: { [headers] in
         scheme.verify(request.payload, headers, secret: secret, now: now)
       }
@@ -114,37 +127,51 @@ struct HookService {
     return command
   }
 
-  private func submit(fromSlack command: Command, _ request: CallHookRequest, _ call: NodeCall) {
-    if let challenge = SlackBody.challenge(in: request.payload) {
-      let answer = PublishEventsResponse(challenge: challenge).encoded()
-      return call.finish(NodeAnswer(.success(answer), at: context.node.appliedPosition))
+  private func submit(
+    _ command: Command, _ call: NodeCall, isSlack: Bool = false, failed: @escaping (Failure) -> Void
+  ) {
+    func fail(_ failure: Failure) {
+      failed(failure)
+      call.fail(failure, at: context.node.appliedPosition)
     }
-    guard SlackBody.isForm(request.payload) else { return submit(command, request, call) }
-    context.checkOffLoop(bytes: command.body.count, refused: { call.fail($0) }) {
-      (result: Result<CallHookRequest, Failure>) in
-      switch result {
-      case .success(let new): submit(Command(command.header, body: new.encoded()), new, call)
-      case .failure(let failure): call.fail(failure)
+    func proceed(_ result: Result<CallHookRequest, Failure>) {
+      let request: CallHookRequest
+      do { request = try result.get() } catch { return fail(error) }
+      guard call.metadata[HookHeaders.rejectedKey] == nil else {
+        let text = "the content type, the encoding or a query parameter is not supported"
+        return fail(.field("payload", .fieldInvalid, text))
       }
-    } work: {
-      Result { () throws(Failure) in
-        var new = try CallHookRequest(decoding: command.body)
-        new.payload = try SlackBody.json(ofForm: new.payload)
-        return new
+      // The route's event, and therefore the payload's schema, must be looked up in the state.
+      let check = context.node.readMachine { $0.eventName(of: request) }.flatMap {
+        context.stateCheck(
+          of: Payloads(event: $0, Payload(bytes: request.payload, contentType: "")))
+      }
+      context.submit(Command(command.header, body: request.encoded()), after: check, for: call) {
+        if case .failure(let failure) = $0.result { failed(failure) }
+        call.finish($0)
       }
     }
+    let read: @Sendable () -> Result<CallHookRequest, Failure> = {
+      Result { () throws(Failure) in try HookService.read(command.body, isSlack: isSlack) }
+    }
+    guard ServiceContext.isExpensive(command.body, .callHook) else { return proceed(read()) }
+    context.checkOffLoop(bytes: command.body.count, refused: fail, then: proceed, work: read)
   }
 
-  /// The route's event, and therefore the payload's schema, must be looked up in the state.
-  private func submit(_ command: Command, _ request: CallHookRequest, _ call: NodeCall) {
-    if SlackBody.isForm(request.payload) {
+  /// Returns the request with valid JSON as its payload. This comes after the check of the signature,
+  /// which covers the original bytes.
+  private static func read(_ body: Bytes, isSlack: Bool) throws(Failure) -> CallHookRequest {
+    var request = try CallHookRequest(decoding: body)
+    if !SlackBody.isForm(request.payload) {
+      request.payload = JSON.repaired(hookBody: request.payload)
+      try Checks.json(request.payload, "", at: "payload")
+    } else if isSlack {
+      request.payload = try SlackBody.json(ofForm: request.payload)
+    } else {
       let text = "the body is a form: send JSON, or set the route's signatureScheme to slack"
-      return call.fail(.field("payload", .jsonSyntax, text))
+      throw .field("payload", .jsonSyntax, text)
     }
-    let payloads = context.node.readMachine { $0.eventName(of: request) }.map {
-      Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))
-    }
-    context.submit(command, call, payloads)
+    return request
   }
 }
 

@@ -74,9 +74,10 @@ struct DoctorReport {
   }
 
   private mutating func add(_ finding: DiagnoseResponse) {
-    guard
-      let index = all.firstIndex(where: { $0.node == finding.node && $0.check == finding.check })
-    else { return all.append(finding) }
+    let key = (finding.node, finding.check, finding.subject)
+    guard let index = all.firstIndex(where: { ($0.node, $0.check, $0.subject) == key }) else {
+      return all.append(finding)
+    }
     if finding.verdict.rawValue > all[index].verdict.rawValue { all[index] = finding }
   }
 

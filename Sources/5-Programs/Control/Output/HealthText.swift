@@ -12,6 +12,7 @@ enum HealthText {
     (.absentHost, "away", "absent host"),
     (.unreachableRecipient, "undelivered", "unreachable recipient"),
     (.laggingConsumer, "lagging", "lagging consumer"),
+    (.deadLetters, "dead letters", "failing consumer"),
     (.expiringToken, "expiring", "expiring token"),
     (.lockedOutAuthor, "locked out", "locked-out author"),
     (.failingLogBucket, "failing", "failing log bucket"),
@@ -67,6 +68,7 @@ enum HealthText {
     case .absentHost: "clusterctl host list"
     case .unreachableRecipient: "clusterctl notification list --undelivered"
     case .laggingConsumer: "clusterctl consumer list --filter 'lagging = true'"
+    case .deadLetters: "clusterctl consumer list --filter 'dead_letters > 0 OR lost > 0'"
     case .expiringToken: "clusterctl access tokens"
     case .lockedOutAuthor, .failingLogBucket: "clusterctl doctor"
     default: "clusterctl job list --health unhealthy"

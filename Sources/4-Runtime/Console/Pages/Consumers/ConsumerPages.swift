@@ -79,7 +79,9 @@ enum ConsumerPages {
           about: .excerpt(consumer.description, bytes: 4_000),
           actions: actions + consumer.editButtons(context)),
         lagWarning(consumer, context), standstill(consumer, context),
-        .callout(.warning, losses(consumer)),
+        .callout(
+          .warning, losses(consumer),
+          actions: consumer.expiredDeadLetters > 0 ? remedies(consumer, "", context) : ""),
         #"<div class="figures">\#(statistics)</div>"#, try await deadLetters(consumer, context),
         .section("Details", details(consumer)),
       ])
@@ -90,7 +92,7 @@ enum ConsumerPages {
     let list: ListConsumersResponse? = try await context.readIfServed(
       Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: alerts))
     let all = list?.consumers ?? []
-    return all.filter { $0.deadLetters > 0 } + all.filter { $0.deadLetters == 0 }
+    return all.filter(\.hasDeadLetterAlert) + all.filter { !$0.hasDeadLetterAlert }
   }
 
   /// Returns the overview's section about these consumers.
@@ -105,7 +107,7 @@ enum ConsumerPages {
           .link(one.name, one.link),
           .line(
             hasDead ? Badge.html(one.deadLetters.of("dead letter"), .warning) : nil, losses(one)),
-          lag(one), hasDead ? remedies(one, "", context) : "",
+          lag(one), one.hasDeadLetterAlert ? remedies(one, "", context) : "",
         ])
     }
     return .section(
@@ -166,7 +168,8 @@ enum ConsumerPages {
   )
     -> HTML
   {
-    let buttons = [("Redeliver", "requeue"), ("Discard", "discard")].map { label, path in
+    let verbs = [("Redeliver", "requeue"), ("Discard", "discard")]
+    let buttons = verbs.dropFirst(consumer.deadLetters == 0 ? 1 : 0).map { label, path in
       context.over(name: consumer.name).button(
         "\(label)\(extent)…", (consumer.link / path).with("filter", filter))
     }
@@ -261,4 +264,8 @@ enum ConsumerPages {
       ? context.over(name: consumer.name).button("Pause…", consumer.link / "pause")
       : context.over(name: consumer.name).formButton("Resume…", consumer.link / "resume")
   }
+}
+
+extension Consumer {
+  var hasDeadLetterAlert: Bool { deadLetters > 0 || expiredDeadLetters > 0 }
 }

@@ -128,7 +128,8 @@ enum IncidentPages {
     let pages: [String: Link] = [
       "hosts": .host(subject), "queue": .queue(subject), "module": .module(subject),
       "freeze": .freezes, "notices": .notifications, "heartbeat": .noticeSettings,
-      "consumers": .consumers, "tokens": .access, "authors": .schedules, "workers": .workers,
+      "dead-letters": .consumer(subject), "consumers": .consumers, "tokens": .access,
+      "authors": .schedules, "workers": .workers,
     ]
     let page = pages[String(incident.id.prefix { $0 != "/" })]
     return page.map { .link("View and resolve", $0) } ?? .advice(incident.nextStep)

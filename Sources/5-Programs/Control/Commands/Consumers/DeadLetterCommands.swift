@@ -135,10 +135,18 @@ struct DeadLetterDiscard: ClusterCommand {
   @OptionGroup var letters: DeadLetterSelection
 
   func run(on cluster: Cluster) async throws {
-    try await letters.perform("discard", on: cluster) {
-      try await cluster.write(
+    try await letters.perform("discard", on: cluster) { selection, validateOnly in
+      var operation: Operation = try await cluster.write(
         Methods.ConsumerService.discardDeadLetters,
-        DiscardDeadLettersRequest(consumer: letters.consumer, selection: $0, validateOnly: $1))
+        DiscardDeadLettersRequest(
+          consumer: letters.consumer, selection: selection, validateOnly: validateOnly))
+      // Expired dead letters count too, because only a discard ends the alert about them.
+      if validateOnly, letters.all {
+        let consumer: Consumer = try await cluster.read(
+          Methods.ConsumerService.getConsumer, GetConsumerRequest(consumer: letters.consumer))
+        operation.total += consumer.expiredDeadLetters
+      }
+      return operation
     }
   }
 }
