@@ -2,8 +2,8 @@ internal import Messages
 internal import Units
 
 /// The checks of `clusterctl doctor` (docs/operate/doctor.md), as pure
-/// functions of the facts. Each check has at most one finding per node and subject. Findings about the whole
-/// cluster have no node name.
+/// functions of the facts. Each check has at most one finding per node and subject. Findings about the
+/// whole cluster have no node name.
 struct Findings {
   let facts: Facts
 
