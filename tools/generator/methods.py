@@ -2,8 +2,8 @@
 
 import names
 
-ROLES = ["unspecified", "viewer", "operator", "publisher", "worker", "admin", "anyone"]
-ROLES += ["runner", "backup"]
+ROLES = dict(enumerate(["unspecified", "viewer", "operator", "publisher", "worker", "admin", "anyone"]))
+ROLES |= {7: "runner", 8: "backup", 16: "reporter"}
 
 
 def methods(files, rules):

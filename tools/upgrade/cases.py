@@ -772,6 +772,7 @@ HOSTS: list[Case] = [
     ("HostService.ForgetHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("JobService.RollbackJob", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "version": 1}),
     ("JobService.RenameJob", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "new_name": "other-~"}),
+    ("WorkerService.ReportRun", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "run_id": "1"}),
     ("HostService.DrainHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("HostService.ResumeHost", "NOT_FOUND|UNIMPLEMENTED", {"host": "none-~"}),
     ("ExecutionService.AbandonExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),

@@ -12,6 +12,7 @@ extension Access.Role {
     case (.viewer, .viewer), (.publisher, .publisher), (.worker, .worker): true
     case (.operator, .runner), (.runner, .runner), (.backup, .backup): true
     case (.operator, .approver), (.approver, .approver), (.approver, .viewer): true
+    case (.operator, .reporter), (.reporter, .reporter): true
     case (.syncer, .syncer), (.syncer, .viewer): true
     default: false
     }
@@ -19,7 +20,8 @@ extension Access.Role {
 
   /// The roles that a binding can grant, from the most to the least powerful.
   public static let grantable: [Access.Role] = [
-    .admin, .operator, .syncer, .worker, .publisher, .backup, .approver, .runner, .viewer,
+    .admin, .operator, .syncer, .worker, .publisher, .backup, .approver, .runner, .reporter,
+    .viewer,
   ]
 
   /// The role's name in lower case, such as `operator`.

@@ -55,6 +55,7 @@ public struct StateMachine: Sendable {
   var delayedEvents = DelayedEvents()
   var coalesced = CoalescedEvents()
   var hookCalls = HookCalls()
+  var reports = ReportTable()
   var consumers = ConsumerTable()
   var secrets = SecretTable()
   var pools = ResourceTable<PoolState>()

@@ -95,6 +95,7 @@ extension ManifestSource {
     "handler.totalTimeout": .duration,
     "handler.user": .text,
     "handler.waitForBackground": .flag,
+    "handler.watched": .flag,
     "handler.withoutContact": .duration,
     "handler.workspace": .flag,
     "handler.writablePaths": .text,

@@ -96,7 +96,7 @@ struct ServiceContext {
   static func isExpensive(_ request: Bytes, _ kind: CommandKind) -> Bool {
     switch kind {
     case .applyModule: true
-    case .enqueueBatch: request.count > largeBatchSize
+    case .enqueueBatch, .reportRun: request.count > largeBatchSize
     case .applyJobs: request.count > largeBatchSize || Checks.hasMaskingRules(inJobsOf: request)
     case .createJob, .updateJob:
       request.count > largeRequestSize || Checks.hasMaskingRules(inJobsOf: request)

@@ -18,7 +18,7 @@ package enum CommandList {
       CommandGroup(
         name: "Setting up jobs",
         subcommands: [
-          importing, SecretCommand.self, NotificationCommand.self, module,
+          importing, WatchCommand.self, SecretCommand.self, NotificationCommand.self, module,
           CalendarCommand.self,
         ]),
       CommandGroup(

@@ -45,6 +45,9 @@ struct Clusterctl: AsyncParsableCommand {
 public enum Control {
   static let version = Release.version
 
+  /// Runs the command of `clusterctl watch`, if these are its arguments. The process must have no threads.
+  public static func runWatchedCommand() { Wrapper.runCommand(in: CommandLine.arguments) }
+
   /// Runs the command that `arguments` (without the program's name) select, and returns its exit status.
   public static func run(_ arguments: [String]) async -> Int32 {
     Terminal.ignoreBrokenPipes()

@@ -54,7 +54,7 @@ import Units
     (full.waitForBackground, full.atBoot, full.isolation, full.writablePaths) = (
       true, true, .host, ["w"]
     )
-    (full.reuse, full.workspace) = (true, true)
+    (full.reuse, full.workspace, full.watched) = (true, true, true)
     (full.edition, full.stopOnError, full.mayMove, full.inheritValues) = (2027, true, true, true)
     (full.strictOutputs, full.repeatOnChange, full.cleanupScope) = (true, true, .run)
     (full.sshHosts, full.expectReboot, full.interruptionUsesRetry) = (true, true, true)

@@ -220,7 +220,7 @@ BINDING = {
     "name": Acts(lambda w: w.name),
     "principal": Acts(),
     **values("role", Acts(given={"role": None}), "VIEWER OPERATOR PUBLISHER WORKER ADMIN"),
-    **values("role", Acts(given={"role": None}), "RUNNER BACKUP APPROVER"),
+    **values("role", Acts(given={"role": None}), "RUNNER BACKUP APPROVER REPORTER"),
     **dict.fromkeys(
         ("role=SYNCER", "owner"),
         Tested("StateMachineTests/SyncingTests.swift:syncerReachesNothingOutsideItsSet"),

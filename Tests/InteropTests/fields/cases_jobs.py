@@ -181,6 +181,7 @@ JOB = {
     "edition": EDITION,
     "stop_on_error": EDITION,
     "expect_reboot": Tested(REBOOT),
+    "watched": Tested("StateMachineTests/WatchedJobTests.swift:clusterStartsAWatchedJobByNoRoute"),
     "ssh_hosts": Tested(ADDED + "Omissions.swift:exclusionOfAJobOnOneHostFollowsTheKey"),
     "interruption_uses_retry": Tested(
         ADDED + "Machines.swift:onLostDecidesAboutAnInterruptedLauncher"

@@ -362,3 +362,28 @@ method(
     {"worker": Acts(), "deadline": Acts("60s"), "note": Acts("why"), "undo": Acts(True)},
     then=lambda w, _: w.api("KeepAlive", session=w.session),
 )
+
+
+def watched_run(w):
+    w.api("CreateJob", job={"name": f"{w.name}-watched", "command": "true", "watched": True})
+    return {"job": f"{w.name}-watched", "run_id": "1", "start_time": "2020-01-01T00:00:00Z"}
+
+
+WATCHED = "StateMachineTests/WatchedJobTests.swift:"
+WRAPPER = "InteropTests/handlers/test_watch.py:"
+method(
+    "ReportRun",
+    watched_run,
+    {
+        "job": Acts(),
+        "run_id": Acts(),
+        "start_time": Acts(),
+        "validate_only": Tested(WATCHED + "invalidReportChangesNothing"),
+        "no_output": Tested(WATCHED + "outputIsMailedOnlyIfTheCommandWroteSome"),
+        **dict.fromkeys(["host", "duration"], Tested(WATCHED + "reportBecomesTheScheduledRun")),
+        **dict.fromkeys(
+            ["exit_code", "error", "signal", "lost"],
+            Tested(WRAPPER + "test_signals_reach_the_command_and_a_killed_wrapper_is_a_lost_run"),
+        ),
+    },
+)

@@ -19,11 +19,17 @@ printf '%s required pam_permit.so\n' auth account session >/run/etc/pam.d/cron
 mount --bind /run/etc /etc
 install -m 600 "$1" /var/spool/cron/crontabs/root
 install -m 644 "$2" /etc/crontab
+if [ -n "$3" ]; then
+  mount -t tmpfs none /usr/sbin
+  printf '#!/bin/sh\\nfor to; do :; done; cat >%s/.$to; mv %s/.$to %s/mail.$to' "$3" "$3" "$3" >/usr/sbin/sendmail
+  chmod +x /usr/sbin/sendmail
+fi
 exec "$0" -f
 """
 
 
-def command(user_crontab, system_crontab):
+def command(user_crontab, system_crontab, mail=""):
+    """With `mail`, cron shares the network, and its mails become files in that directory."""
     if os.geteuid() != 0 or subprocess.run([*UNSHARE, "true"]).returncode != 0:
         raise unittest.SkipTest("cron needs root and namespaces")
     # It is only unpacked: installed, it would run the machine's jobs.
@@ -33,4 +39,5 @@ def command(user_crontab, system_crontab):
             unpack = "apt-get download -qq cron && dpkg-deb -x cron_*.deb ."
             subprocess.run(["sh", "-c", unpack], cwd=folder, check=True)
             os.rename(f"{folder}/usr/sbin/cron", program)
-    return [*UNSHARE, "env", "-i", "sh", "-ec", SCRIPT, program, user_crontab, system_crontab]
+    unshare = [word for word in UNSHARE if word != "--net" or not mail]
+    return [*unshare, "env", "-i", "sh", "-ec", SCRIPT, program, user_crontab, system_crontab, mail]

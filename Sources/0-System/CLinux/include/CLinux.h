@@ -314,4 +314,32 @@ void carillon_forbid_dumps(void);
 // Makes a write to a pipe without a reader an error (EPIPE) instead of a signal.
 void carillon_ignore_broken_pipes(void);
 
+// A piece of a watched command's output.
+struct carillon_watch_piece {
+  int64_t time; // microseconds since the epoch
+  int32_t descriptor, count;
+  uint8_t bytes[112];
+};
+
+enum { CARILLON_WATCH_HEAD = 2048, CARILLON_WATCH_TAIL = 14336 };
+
+// The memory in which the wrapper of `clusterctl watch` records a run. After the first HEAD pieces of
+// output, it keeps only the last TAIL.
+struct carillon_watch {
+  int64_t start, duration; // microseconds; the duration is negative until the command has ended
+  int32_t exit_code, signal;
+  int32_t write_error; // the errno with which output could not be passed on
+  bool is_merged;      // standard output and standard error are one file, so they share a pipe
+  int64_t pieces, bytes;
+};
+
+// Runs `command`, passes on its output and signals, and exits as it does. Only a detached child process
+// returns from this call, to report the run. Its standard input ends when the wrapper has finished
+// recording or has died, and the wrapper waits up to two seconds for it to be closed. It has SIGTERM
+// blocked. The caller must have no threads.
+const struct carillon_watch *carillon_watch_command(char *const *command);
+
+// Returns a piece of output by its number.
+struct carillon_watch_piece *carillon_watch_piece_at(const struct carillon_watch *run, int64_t number);
+
 #endif

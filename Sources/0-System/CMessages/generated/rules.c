@@ -132,6 +132,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
   {9, 10, 3, 32, 0},
   {65534, 0, 0, 0, 0},
@@ -654,6 +660,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {12, 16, 3, 0, 0},
   {12, 0, 0, 1, 0},
@@ -1755,6 +1767,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 0, 0, 0},
+  {12, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 190, 4, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 8, 0},
   {1, 0, 1, 8, 0},
@@ -1762,7 +1789,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {9, 10, 4, 32, 0},
   {1, 143, 4, 8, 0},
-  {9, 230, 4, 33, 0},
+  {9, 232, 4, 33, 0},
   {9, 25, 4, 33, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1788,7 +1815,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 0, 1, 40, 0},
-  {65535, 231, 4, 9, 0},
+  {65535, 233, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 6, 4, 8, 0},
@@ -1807,12 +1834,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 1, 0},
+  {65535, 231, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 229, 4, 0, 0},
+  {1, 231, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1867,7 +1894,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 240, 4, 0, 0},
+  {9, 242, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1877,10 +1904,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 240, 4, 1, 0},
+  {65535, 242, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 240, 4, 0, 0},
+  {9, 242, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1902,7 +1929,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 247, 4, 1, 0},
+  {65535, 249, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1931,7 +1958,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 252, 4, 1, 0},
+  {65535, 254, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1979,7 +2006,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 37, 3, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 257, 4, 1, 0},
+  {65535, 259, 4, 1, 0},
   {11, 38, 3, 0, 0},
   {11, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
@@ -2005,14 +2032,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 229, 4, 1, 0},
+  {65535, 231, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 252, 4, 1, 0},
+  {65535, 254, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2028,7 +2055,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 259, 4, 1, 0},
+  {65535, 261, 4, 1, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 1, 0},
   {11, 0, 0, 0, 0},
@@ -2041,7 +2068,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2087,7 +2114,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 41, 3, 0, 0},
-  {65535, 256, 4, 0, 0},
+  {65535, 258, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2100,7 +2127,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 275, 4, 1, 0},
+  {65535, 277, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2123,7 +2150,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {11, 280, 4, 1, 0},
+  {11, 282, 4, 1, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -2136,8 +2163,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 0, 0},
-  {1, 283, 4, 1, 0},
+  {1, 287, 4, 0, 0},
+  {1, 285, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -2174,7 +2201,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 289, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2201,7 +2228,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 1, 0},
+  {65535, 288, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2211,13 +2238,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 292, 4, 0, 0},
+  {65535, 294, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 2, 1},
-  {65535, 297, 4, 2, 1},
-  {65535, 298, 4, 2, 1},
+  {65535, 288, 4, 2, 1},
+  {65535, 299, 4, 2, 1},
+  {65535, 300, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2231,14 +2258,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 301, 4, 1, 0},
+  {65535, 303, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 302, 4, 2, 1},
-  {65535, 303, 4, 2, 1},
+  {65535, 304, 4, 2, 1},
+  {65535, 305, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2257,7 +2284,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 292, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -2301,7 +2328,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 305, 4, 0, 0},
+  {9, 307, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2311,10 +2338,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 305, 4, 1, 0},
+  {65535, 307, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 305, 4, 0, 0},
+  {9, 307, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2327,7 +2354,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 43, 3, 0, 0},
-  {9, 292, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2369,7 +2396,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 8, 0},
   {11, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 312, 4, 0, 0},
+  {9, 314, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2379,10 +2406,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 312, 4, 1, 0},
+  {65535, 314, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 312, 4, 0, 0},
+  {9, 314, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2402,7 +2429,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 0, 0},
+  {65535, 288, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2412,66 +2439,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 1, 0},
-  {65535, 297, 4, 0, 0},
+  {65535, 324, 4, 1, 0},
+  {65535, 299, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 327, 4, 2, 1},
-  {65535, 328, 4, 2, 1},
   {65535, 329, 4, 2, 1},
   {65535, 330, 4, 2, 1},
+  {65535, 331, 4, 2, 1},
+  {65535, 332, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 2, 1},
-  {65535, 332, 4, 2, 1},
-  {65535, 297, 4, 2, 1},
-  {65535, 298, 4, 2, 1},
+  {65535, 324, 4, 2, 1},
+  {65535, 334, 4, 2, 1},
+  {65535, 299, 4, 2, 1},
+  {65535, 300, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 0, 0},
+  {65535, 288, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2482,7 +2509,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 341, 4, 1, 0},
+  {65535, 343, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2514,7 +2541,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 143, 4, 8, 0},
   {65535, 0, 1, 8, 0},
-  {65535, 347, 4, 9, 0},
+  {65535, 349, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2522,11 +2549,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 351, 4, 0, 0},
-  {65535, 352, 4, 0, 0},
   {65535, 353, 4, 0, 0},
+  {65535, 354, 4, 0, 0},
+  {65535, 355, 4, 0, 0},
   {65535, 0, 0, 1, 0},
-  {65535, 348, 4, 0, 0},
+  {65535, 350, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2538,7 +2565,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
-  {12, 348, 4, 0, 0},
+  {12, 350, 4, 0, 0},
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2556,10 +2583,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 17, 0},
-  {11, 351, 4, 0, 0},
+  {11, 353, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {12, 348, 4, 0, 0},
+  {12, 350, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2568,7 +2595,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 346, 4, 1, 0},
+  {65535, 348, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2586,7 +2613,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 346, 4, 0, 0},
+  {65535, 348, 4, 0, 0},
   {65535, 157, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2629,7 +2656,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 371, 4, 1, 0},
+  {6, 373, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2644,8 +2671,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 143, 4, 8, 0},
-  {6, 372, 4, 8, 0},
-  {6, 372, 4, 8, 0},
+  {6, 374, 4, 8, 0},
+  {6, 374, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2656,7 +2683,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 365, 4, 1, 0},
+  {9, 367, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2690,6 +2717,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 1, 2, 10},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2727,7 +2760,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 49, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 364, 4, 0, 0},
+  {65535, 366, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2741,7 +2774,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 366, 4, 1, 0},
+  {65535, 368, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2758,7 +2791,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2770,7 +2803,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 364, 4, 1, 0},
+  {65535, 366, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2784,7 +2817,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 379, 4, 1, 0},
+  {65535, 381, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2794,11 +2827,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 380, 4, 1, 0},
+  {65535, 382, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 372, 4, 0, 0},
-  {65535, 372, 4, 0, 0},
+  {65535, 374, 4, 0, 0},
+  {65535, 374, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2814,6 +2847,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 23, 4, 0, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 13, 3, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2822,7 +2861,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 383, 4, 1, 0},
+  {65535, 385, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2833,7 +2872,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2868,7 +2907,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 1, 0},
+  {1, 366, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2883,21 +2922,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 392, 4, 1, 0},
+  {1, 394, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 51, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 364, 4, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 396, 4, 2, 1},
-  {65535, 397, 4, 2, 1},
+  {65535, 398, 4, 2, 1},
+  {65535, 399, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2909,7 +2948,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 395, 4, 1, 0},
+  {65535, 397, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2954,7 +2993,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 403, 4, 0, 0},
+  {1, 405, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2974,10 +3013,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 410, 4, 1, 0},
-  {1, 411, 4, 1, 0},
   {1, 412, 4, 1, 0},
-  {9, 413, 4, 1, 0},
+  {1, 413, 4, 1, 0},
+  {1, 414, 4, 1, 0},
+  {9, 415, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2985,9 +3024,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 414, 4, 1, 0},
+  {3, 416, 4, 1, 0},
   {3, 143, 4, 8, 0},
-  {3, 418, 4, 9, 0},
+  {3, 420, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -3032,12 +3071,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 416, 4, 0, 0},
+  {9, 418, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 409, 4, 0, 0},
-  {1, 418, 4, 1, 0},
+  {1, 411, 4, 0, 0},
+  {1, 420, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -3057,7 +3096,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 409, 4, 1, 0},
+  {65535, 411, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -3081,8 +3120,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 428, 4, 1, 0},
-  {65535, 409, 4, 0, 0},
+  {65535, 430, 4, 1, 0},
+  {65535, 411, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3199,7 +3238,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 139, 4, 0, 0},
-  {11, 433, 4, 0, 0},
+  {11, 435, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3211,12 +3250,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 430, 4, 0, 0},
+  {9, 432, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 431, 4, 0, 0},
+  {9, 433, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3224,10 +3263,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 431, 4, 1, 0},
+  {65535, 433, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 431, 4, 0, 0},
+  {9, 433, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3242,7 +3281,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 432, 4, 1, 0},
+  {65535, 434, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3293,14 +3332,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 448, 4, 1, 0},
+  {65535, 450, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {11, 449, 4, 0, 0},
+  {11, 451, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3308,7 +3347,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 449, 4, 1, 0},
+  {65535, 451, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3334,7 +3373,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 457, 4, 0, 0},
+  {9, 459, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3344,10 +3383,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 457, 4, 1, 0},
+  {65535, 459, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 457, 4, 0, 0},
+  {9, 459, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3360,8 +3399,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 467, 4, 1, 0},
-  {65535, 468, 4, 1, 0},
+  {65535, 469, 4, 1, 0},
+  {65535, 470, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3385,7 +3424,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 473, 4, 1, 0},
+  {9, 475, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3436,7 +3475,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {11, 475, 4, 0, 0},
+  {11, 477, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3444,7 +3483,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 474, 4, 0, 0},
+  {1, 476, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3452,7 +3491,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 474, 4, 1, 0},
+  {65535, 476, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -3586,6 +3625,12 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "subject",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "limit_bytes",
   "overflow",
@@ -4109,6 +4154,12 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "report_error",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "reason",
   "hosts",
@@ -5210,6 +5261,21 @@ const char *const carillon_field_names[] = {
   "schema",
   "values",
   NULL,
+  "job",
+  "run_id",
+  "host",
+  "start_time",
+  "duration",
+  "exit_code",
+  "signal",
+  "lost",
+  "error",
+  "log",
+  "no_output",
+  "validate_only",
+  NULL,
+  "execution",
+  NULL,
   "name",
   "id",
   "version",
@@ -6146,6 +6212,12 @@ const char *const carillon_field_names[] = {
   "reenter",
   "include_parts",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
+  NULL,
   "name",
   "job",
   "needs",
@@ -6268,6 +6340,12 @@ const char *const carillon_field_names[] = {
   "at_boot",
   "health",
   "former_duration",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "execution",
   "state",
@@ -6935,463 +7013,465 @@ const carillon_message_rule carillon_message_rules[] = {
   {93, 0, 0, 0, 0}, /* carillon.v1.Isolation */
   {93, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
   {96, 12, 11, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {108, 21, 65535, 0, 0}, /* carillon.v1.JobHealth */
-  {129, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {132, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {137, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {140, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {150, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {156, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
-  {160, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {180, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {186, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {190, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {195, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {198, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {203, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {206, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {226, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {230, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {233, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {238, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {241, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {244, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
-  {249, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {249, 20, 10, 0, 0}, /* carillon.v1.Issuer */
-  {269, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
-  {272, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
-  {274, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
-  {279, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
-  {282, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
-  {287, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
-  {291, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
-  {294, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
-  {298, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
-  {303, 8, 65535, 0, 0}, /* carillon.v1.Person */
-  {311, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
-  {314, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
-  {319, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
-  {322, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
-  {324, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
-  {326, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
-  {334, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {334, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {342, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {346, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {346, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {349, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {353, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {358, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {358, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {364, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {370, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {374, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {389, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {394, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {398, 23, 65535, 0, 0}, /* carillon.v1.Team */
-  {421, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
-  {425, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
-  {433, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
-  {436, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
-  {438, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
-  {443, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
-  {446, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
-  {451, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
-  {455, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
-  {458, 32, 65535, 0, 0}, /* carillon.v1.Operation */
-  {490, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
-  {495, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {497, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {502, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {507, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {509, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {511, 141, 65535, 0, 0}, /* carillon.v1.Execution */
-  {652, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
-  {656, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {663, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {671, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {695, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {707, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {711, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
-  {724, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {757, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {763, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {765, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {767, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {771, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {783, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {788, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {790, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {795, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {801, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {804, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {815, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
-  {820, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {828, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {833, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {841, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {844, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {849, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {858, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {866, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {874, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {880, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {887, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {890, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {892, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {899, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {904, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {937, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {940, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {945, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {948, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {950, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {953, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {960, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {965, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {997, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {1011, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {1013, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {1019, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {1027, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {1088, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1092, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1098, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1101, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1103, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1109, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1114, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1119, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1123, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1128, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1130, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1135, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1139, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1144, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1149, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1152, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1161, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1169, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1174, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1179, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1184, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1193, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1199, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1202, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1223, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1226, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1228, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1233, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1236, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1241, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1245, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1249, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1254, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1271, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1277, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1328, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1333, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1338, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1341, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1344, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1357, 94, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1451, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1472, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1477, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1480, 31, 12, 0, 0}, /* carillon.v1.Complete */
-  {1511, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1542, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1546, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1555, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1567, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1569, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1573, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1579, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
-  {1592, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1594, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1597, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1600, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1608, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1614, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1619, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1621, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1632, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1635, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1639, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1641, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1643, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1647, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1651, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1657, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1661, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1665, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1667, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1671, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1674, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1678, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1681, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1685, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1688, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1692, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1694, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1700, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1706, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1732, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1737, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1742, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1744, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1749, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1752, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1790, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1793, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1797, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1799, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1804, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1809, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1814, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1819, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1821, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1825, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1830, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1864, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1867, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1869, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1874, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1877, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1882, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1886, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1895, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1902, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1904, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1911, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1921, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1924, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1928, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1931, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1981, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1986, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1990, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1997, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2038, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2038, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2042, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2045, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2053, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2062, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2066, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2070, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2075, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2083, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2087, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2089, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2093, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2095, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2099, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2105, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2107, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2110, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2115, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2123, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2129, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2133, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2136, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2140, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2140, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2146, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2168, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2171, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2174, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2179, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2181, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2183, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2189, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2198, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2206, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2212, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2216, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2221, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2224, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2228, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2231, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2238, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2243, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2251, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2260, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2298, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2301, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2303, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2308, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2311, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2316, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2320, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2366, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2369, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2371, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2376, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2379, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2384, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2388, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2392, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2394, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2399, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2405, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2409, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2412, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2415, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2421, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2423, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2425, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2427, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2432, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2437, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2441, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2445, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2448, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2454, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2456, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2459, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2461, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2465, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2468, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2473, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2479, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2482, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2486, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2490, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2525, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2531, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2534, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2538, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2540, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2546, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2551, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2558, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2561, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2565, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2570, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2572, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2578, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2580, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2583, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2589, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2591, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2593, 95, 65535, 0, 0}, /* carillon.v1.Job */
-  {2688, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2718, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2734, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2738, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2741, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2744, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2749, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2752, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2755, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2758, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2760, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2767, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2772, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2781, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2786, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2811, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2816, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2819, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2822, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2830, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2835, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2840, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2845, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2848, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2853, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2865, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2880, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2882, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2888, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2893, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2896, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2900, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2914, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2919, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2922, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2930, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2934, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2936, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2939, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2945, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2951, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2953, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2955, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2958, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2963, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2986, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2994, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3001, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3005, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3018, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3023, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3031, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3033, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3038, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3047, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3049, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3054, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3058, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3061, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3066, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3071, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3075, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3078, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3081, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3088, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3095, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3136, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3167, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3198, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3208, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3208, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3213, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3216, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3218, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3221, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3224, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3229, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3233, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3239, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3242, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3245, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3247, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3249, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3251, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3265, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3285, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3290, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3293, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3297, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3300, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3305, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3308, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3310, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3331, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3334, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3336, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3341, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3344, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3349, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3353, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3355, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3357, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3361, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3365, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3370, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3373, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3377, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3382, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3384, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3388, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3435, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3441, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3441, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3446, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3449, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {108, 27, 65535, 0, 0}, /* carillon.v1.JobHealth */
+  {135, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
+  {138, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {143, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {146, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {156, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {162, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
+  {166, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {186, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {192, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {196, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {201, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {204, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {209, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {212, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {232, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {236, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {239, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {244, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {247, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {250, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
+  {255, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {255, 20, 10, 0, 0}, /* carillon.v1.Issuer */
+  {275, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
+  {278, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
+  {280, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
+  {285, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
+  {288, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
+  {293, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
+  {297, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
+  {300, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
+  {304, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
+  {309, 8, 65535, 0, 0}, /* carillon.v1.Person */
+  {317, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
+  {320, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
+  {325, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
+  {328, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
+  {330, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
+  {332, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
+  {340, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {340, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {348, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {352, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {352, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {355, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {359, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {364, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {364, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {370, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {376, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {380, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {395, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {400, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {404, 23, 65535, 0, 0}, /* carillon.v1.Team */
+  {427, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
+  {431, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
+  {439, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
+  {442, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
+  {444, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
+  {449, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
+  {452, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
+  {457, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
+  {461, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
+  {464, 32, 65535, 0, 0}, /* carillon.v1.Operation */
+  {496, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
+  {501, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {503, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {508, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {513, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {515, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {517, 147, 65535, 0, 0}, /* carillon.v1.Execution */
+  {664, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
+  {668, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {675, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {683, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {707, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {719, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {723, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
+  {736, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {769, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {775, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {777, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {779, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {783, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {795, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {800, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {802, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {807, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {813, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {816, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {827, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {832, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {840, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {845, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {853, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {856, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {861, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {870, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {878, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {886, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {892, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {899, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {902, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {904, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {911, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {916, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {949, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {952, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {957, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {960, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {962, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {965, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {972, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {977, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {1009, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {1023, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {1025, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {1031, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {1039, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1100, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1104, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1110, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1113, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1115, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1121, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1126, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1131, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1135, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1140, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1142, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1147, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1151, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1156, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1161, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1164, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1173, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1181, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1186, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1191, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1196, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1205, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1211, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1214, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1235, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1238, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1240, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1245, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1248, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1253, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1257, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1261, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1266, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1283, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1289, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1340, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1345, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1350, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1353, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1356, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1369, 94, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1463, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1484, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1489, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1492, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1523, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1554, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1558, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1567, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1579, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1581, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1585, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1591, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1604, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1606, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1609, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1612, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1620, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1626, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1631, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1633, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1644, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1647, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1651, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1653, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1655, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1659, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1663, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1669, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1673, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1677, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1679, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1683, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1686, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1690, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1693, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1697, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1700, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1704, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1706, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1712, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1718, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1744, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1749, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1754, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1756, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1761, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1764, 13, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1777, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1779, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1817, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1820, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1824, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1826, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1831, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1836, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1841, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1846, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1848, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1852, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1857, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1891, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1894, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1896, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1901, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1904, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1909, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1913, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1922, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1926, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1929, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1931, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1938, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1948, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1951, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1955, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1958, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2008, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2013, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2017, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2024, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2065, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2065, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2069, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2072, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2080, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2089, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2093, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2097, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2102, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2110, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2114, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2116, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2120, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2122, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2126, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2132, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2134, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2137, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2142, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2150, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2156, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2160, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2163, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2167, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2167, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2173, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2195, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2198, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2201, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2206, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2208, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2210, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2216, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2225, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2233, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2239, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2243, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2248, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2251, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2255, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2258, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2265, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2270, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2278, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2287, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2325, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2328, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2330, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2335, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2338, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2343, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2347, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2393, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2396, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2398, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2403, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2406, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2411, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2415, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2419, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2421, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2426, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2432, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2436, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2439, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2442, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2448, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2450, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2454, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2459, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2464, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2468, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2472, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2475, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2481, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2483, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2486, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2488, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2492, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2495, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2500, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2506, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2509, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2513, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2517, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2552, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2558, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2561, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2565, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2567, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2573, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2578, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2585, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2588, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2592, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2597, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2599, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2605, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2607, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2610, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2616, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2618, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2620, 101, 65535, 0, 0}, /* carillon.v1.Job */
+  {2721, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2751, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2767, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2771, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2774, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2777, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2782, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2785, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2788, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2791, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2793, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2800, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2805, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2814, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2819, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2850, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2855, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2858, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2861, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2869, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2874, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2879, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2884, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2887, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2892, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2904, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2919, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2921, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2927, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2932, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2935, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2939, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2953, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2958, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2961, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2969, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2973, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2975, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2978, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2984, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2990, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2992, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2994, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2997, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3002, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3025, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3033, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3040, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3044, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3057, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3062, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3070, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3072, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3077, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3086, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3088, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3093, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3097, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3100, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3105, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3110, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3114, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3117, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3120, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3127, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3134, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3175, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3206, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3237, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3247, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3247, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3252, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3255, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3257, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3260, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3263, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3268, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3272, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3278, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3281, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3284, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3286, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3288, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3290, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3304, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3324, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3329, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3332, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3336, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3339, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3344, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3347, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3349, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3370, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3373, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3375, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3380, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3383, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3388, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3392, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3394, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3396, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3400, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3404, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3409, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3412, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3416, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3421, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3423, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3427, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3474, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3480, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3480, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3485, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3488, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7406,6 +7486,12 @@ const uint16_t carillon_value_rules[] = {
   10,
   11,
   11,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  12,
   0,
   10,
   10,
@@ -7574,6 +7660,12 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65535,
+  65535,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
   65535,
   0,
   9,
@@ -7645,6 +7737,12 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   9,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  12,
   0,
   10,
   10,
@@ -7882,6 +7980,12 @@ const char *const carillon_value_names[] = {
   "BACKUP",
   "SYNCER",
   "APPROVER",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "REPORTER",
   "CODE_UNSPECIFIED",
   "FIELD_WITHOUT_EFFECT",
   "WINDOWS_LINE_ENDINGS",
@@ -8051,6 +8155,12 @@ const char *const carillon_value_names[] = {
   NULL,
   "HOST_LEFT_OUT",
   "WORK_SKIPPED",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "RUNS_TWICE",
   "OVERFLOW_UNSPECIFIED",
   "TRUNCATE",
   "FAIL",
@@ -8121,6 +8231,12 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   "CHILDREN",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "REPORT",
   "SUBJECT_UNSPECIFIED",
   "JOB",
   "MODULE",
@@ -8347,144 +8463,144 @@ const char *const carillon_value_names[] = {
 };
 
 const carillon_enum_rule carillon_enum_rules[] = {
-  {0, 11}, /* carillon.v1.Access.Role */
-  {11, 111}, /* carillon.v1.Warning.Code */
-  {122, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {125, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {128, 7}, /* carillon.v1.Deduplication.Conflict */
-  {135, 4}, /* carillon.v1.Target.Mode */
-  {139, 3}, /* carillon.v1.Isolation.Mode */
-  {142, 10}, /* carillon.v1.NotifyPolicy.Kind */
-  {152, 6}, /* carillon.v1.JobHealth.State */
-  {158, 22}, /* carillon.v1.JobHealth.Reason */
-  {180, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {183, 11}, /* carillon.v1.Operation.Kind */
-  {194, 6}, /* carillon.v1.Operation.State */
-  {200, 10}, /* carillon.v1.Execution.State */
-  {210, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {214, 11}, /* carillon.v1.Execution.Origin */
-  {225, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {229, 21}, /* carillon.v1.Waiting.Reason */
-  {250, 5}, /* carillon.v1.Waiting.Subject */
-  {255, 9}, /* carillon.v1.Attempt.Outcome */
-  {264, 5}, /* carillon.v1.ApprovalState.Decision */
-  {269, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {276, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {296, 4}, /* carillon.v1.LogLine.Stream */
-  {300, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {306, 7}, /* carillon.v1.Schedule.Overlap */
-  {313, 4}, /* carillon.v1.Schedule.CatchUp */
-  {317, 8}, /* carillon.v1.Interval.Unit */
-  {325, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {329, 12}, /* carillon.v1.Skip.Reason */
-  {341, 5}, /* carillon.v1.Hold.Scope */
-  {346, 3}, /* carillon.v1.LogChunk.Compression */
-  {349, 3}, /* carillon.v1.CrashReport.Evidence */
-  {352, 6}, /* carillon.v1.Worker.State */
-  {358, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {363, 8}, /* carillon.v1.ClusterMember.Role */
-  {371, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {375, 4}, /* carillon.v1.ClusterMember.Transport */
-  {379, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {385, 6}, /* carillon.v1.CertificateTerm.Use */
-  {391, 10}, /* carillon.v1.Alert.Kind */
-  {401, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {405, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {409, 4}, /* carillon.v1.Consumer.Mode */
-  {413, 3}, /* carillon.v1.Host.State */
-  {416, 6}, /* carillon.v1.Host.AwayReason */
-  {422, 3}, /* carillon.v1.Job.CleanupScope */
-  {425, 4}, /* carillon.v1.FlowStep.When */
-  {429, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {432, 8}, /* carillon.v1.JobRevision.Cause */
-  {440, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {444, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {449, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {453, 3}, /* carillon.v1.Module.State */
-  {456, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {463, 3}, /* carillon.v1.NoticeChannel.Format */
-  {466, 7}, /* carillon.v1.JobNotice.State */
+  {0, 17}, /* carillon.v1.Access.Role */
+  {17, 111}, /* carillon.v1.Warning.Code */
+  {128, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {131, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {134, 7}, /* carillon.v1.Deduplication.Conflict */
+  {141, 4}, /* carillon.v1.Target.Mode */
+  {145, 3}, /* carillon.v1.Isolation.Mode */
+  {148, 10}, /* carillon.v1.NotifyPolicy.Kind */
+  {158, 6}, /* carillon.v1.JobHealth.State */
+  {164, 28}, /* carillon.v1.JobHealth.Reason */
+  {192, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {195, 11}, /* carillon.v1.Operation.Kind */
+  {206, 6}, /* carillon.v1.Operation.State */
+  {212, 10}, /* carillon.v1.Execution.State */
+  {222, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {226, 11}, /* carillon.v1.Execution.Origin */
+  {237, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {241, 27}, /* carillon.v1.Waiting.Reason */
+  {268, 5}, /* carillon.v1.Waiting.Subject */
+  {273, 9}, /* carillon.v1.Attempt.Outcome */
+  {282, 5}, /* carillon.v1.ApprovalState.Decision */
+  {287, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {294, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {314, 4}, /* carillon.v1.LogLine.Stream */
+  {318, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {324, 7}, /* carillon.v1.Schedule.Overlap */
+  {331, 4}, /* carillon.v1.Schedule.CatchUp */
+  {335, 8}, /* carillon.v1.Interval.Unit */
+  {343, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {347, 12}, /* carillon.v1.Skip.Reason */
+  {359, 5}, /* carillon.v1.Hold.Scope */
+  {364, 3}, /* carillon.v1.LogChunk.Compression */
+  {367, 3}, /* carillon.v1.CrashReport.Evidence */
+  {370, 6}, /* carillon.v1.Worker.State */
+  {376, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {381, 8}, /* carillon.v1.ClusterMember.Role */
+  {389, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {393, 4}, /* carillon.v1.ClusterMember.Transport */
+  {397, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {403, 6}, /* carillon.v1.CertificateTerm.Use */
+  {409, 10}, /* carillon.v1.Alert.Kind */
+  {419, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {423, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {427, 4}, /* carillon.v1.Consumer.Mode */
+  {431, 3}, /* carillon.v1.Host.State */
+  {434, 6}, /* carillon.v1.Host.AwayReason */
+  {440, 3}, /* carillon.v1.Job.CleanupScope */
+  {443, 4}, /* carillon.v1.FlowStep.When */
+  {447, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {450, 8}, /* carillon.v1.JobRevision.Cause */
+  {458, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {462, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {467, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {471, 3}, /* carillon.v1.Module.State */
+  {474, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {481, 3}, /* carillon.v1.NoticeChannel.Format */
+  {484, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
-  [139] = "The cluster propagates only `traceparent`.",
-  [161] = "Tokens have no names. Use `id` and `principal`.",
-  [163] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [165] = "Roles belong to principals, not to tokens. Use a binding.",
-  [167] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
-  [168] = "RevokeToken deletes the token, so a revoked token is never returned.",
-  [177] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [178] = "Tokens have no labels. Select them by the name of their principal.",
-  [183] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
-  [188] = "This field is always empty, because only the caller knows the secret.",
-  [224] = "Bindings have no labels. Select them by the name of their principal.",
-  [232] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [476] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
-  [528] = "Use `start_time`, `end_time` and the times in `attempts`.",
-  [531] = "Executions have no versions. Use FollowExecution to receive each change.",
-  [568] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [669] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [683] = "The log of every attempt begins at offset 0.",
-  [697] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [703] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [704] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [705] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [710] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [794] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [803] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [869] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [1071] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [1078] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [1080] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1351] = "Send all requests that have no result again. None is applied twice.",
-  [1354] = "Use the results of log chunks to limit the rate of logs.",
-  [1387] = "Use the member `event` of the listener's payload.",
-  [1607] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1717] = "A session does not belong to any node.",
-  [1721] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1723] = "Use `create_time` and the `worker.*` events.",
-  [1726] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1754] = "Queues have no IDs. Use `name`.",
-  [1764] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1771] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1937] = "Use `address`, which also serves clients.",
-  [1954] = "Use `log_bytes` for the size of the log.",
-  [1955] = "Use Diagnose, which compares the clocks.",
-  [1957] = "Use the node's metrics.",
-  [1958] = "Use the node's metrics.",
-  [1959] = "Use the node's metrics.",
-  [1960] = "Use `log_bytes` for the size of the log.",
-  [1999] = "A cluster has no name. Use its ID in `cluster`.",
-  [2144] = "Use the time of the event `zones.updated`.",
-  [2165] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2976] = "Use `Job.isolation`.",
-  [2981] = "Use `Job.labels`.",
-  [2989] = "Use `Job.description`.",
-  [3395] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3396] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3397] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3398] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3412] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3417] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3418] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3419] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3421] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3422] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3423] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3424] = "Use `retention`.",
-  [3425] = "Use `retention`.",
-  [3429] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3452] = NULL,
+  [145] = "The cluster propagates only `traceparent`.",
+  [167] = "Tokens have no names. Use `id` and `principal`.",
+  [169] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [171] = "Roles belong to principals, not to tokens. Use a binding.",
+  [173] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
+  [174] = "RevokeToken deletes the token, so a revoked token is never returned.",
+  [183] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [184] = "Tokens have no labels. Select them by the name of their principal.",
+  [189] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
+  [194] = "This field is always empty, because only the caller knows the secret.",
+  [230] = "Bindings have no labels. Select them by the name of their principal.",
+  [238] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [482] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
+  [534] = "Use `start_time`, `end_time` and the times in `attempts`.",
+  [537] = "Executions have no versions. Use FollowExecution to receive each change.",
+  [574] = "Masking leaves a marker in the text itself, so no list is needed.",
+  [681] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [695] = "The log of every attempt begins at offset 0.",
+  [709] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [715] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [716] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [717] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [722] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [806] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [815] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [881] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [1083] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [1090] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [1092] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1363] = "Send all requests that have no result again. None is applied twice.",
+  [1366] = "Use the results of log chunks to limit the rate of logs.",
+  [1399] = "Use the member `event` of the listener's payload.",
+  [1619] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1729] = "A session does not belong to any node.",
+  [1733] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1735] = "Use `create_time` and the `worker.*` events.",
+  [1738] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1781] = "Queues have no IDs. Use `name`.",
+  [1791] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1798] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1964] = "Use `address`, which also serves clients.",
+  [1981] = "Use `log_bytes` for the size of the log.",
+  [1982] = "Use Diagnose, which compares the clocks.",
+  [1984] = "Use the node's metrics.",
+  [1985] = "Use the node's metrics.",
+  [1986] = "Use the node's metrics.",
+  [1987] = "Use `log_bytes` for the size of the log.",
+  [2026] = "A cluster has no name. Use its ID in `cluster`.",
+  [2171] = "Use the time of the event `zones.updated`.",
+  [2192] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3015] = "Use `Job.isolation`.",
+  [3020] = "Use `Job.labels`.",
+  [3028] = "Use `Job.description`.",
+  [3434] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3435] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3436] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3437] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3451] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3456] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3457] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3458] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3460] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3461] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3462] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3463] = "Use `retention`.",
+  [3464] = "Use `retention`.",
+  [3468] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3491] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [191] = "Retention runs continuously, and is not an operation.",
-  [192] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [193] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [222] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [348] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [356] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [357] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [368] = "A node that is not a member is not listed.",
-  [473] = NULL,
+  [203] = "Retention runs continuously, and is not an operation.",
+  [204] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [205] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [234] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [366] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [374] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [375] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [386] = "A node that is not a member is not listed.",
+  [491] = NULL,
 };

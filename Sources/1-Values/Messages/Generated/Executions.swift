@@ -406,8 +406,10 @@ public struct Execution: WireMessage {
   /// The values of the job's parameters, as the execution receives them in its variables. Only
   /// GetExecution sets this field, and not with `omit_payload`.
   public var parameters: [Label] = []
+  /// Whether the execution records a run of a watched job, which the cluster neither starts nor stops.
+  public var watched: Bool = false
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = []) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false) {
     self.id = id
     self.state = state
     self.job = job
@@ -482,6 +484,7 @@ public struct Execution: WireMessage {
     self.stopError = stopError
     self.reportError = reportError
     self.parameters = parameters
+    self.watched = watched
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -624,6 +627,8 @@ public struct Waiting: WireMessage {
     case predecessor
     /// The execution waits for its children, steps or hosts.
     case children
+    /// The job is watched, and the start of this scheduled run has not been reported.
+    case report
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -648,6 +653,7 @@ public struct Waiting: WireMessage {
       case 16: self = .queueLimit
       case 17: self = .predecessor
       case 20: self = .children
+      case 26: self = .report
       default: self = .unrecognized(rawValue)
       }
     }
@@ -673,6 +679,7 @@ public struct Waiting: WireMessage {
       case .queueLimit: 16
       case .predecessor: 17
       case .children: 20
+      case .report: 26
       case .unrecognized(let value): value
       }
     }
@@ -698,11 +705,12 @@ public struct Waiting: WireMessage {
       case .queueLimit: "QUEUE_LIMIT"
       case .predecessor: "PREDECESSOR"
       case .children: "CHILDREN"
+      case .report: "REPORT"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor, .children]
+    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor, .children, .report]
   }
 
   /// The kind of resource that causes a wait.
@@ -2606,6 +2614,7 @@ extension Execution: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_parameters > 0 {
       self.parameters = try unsafe Reading.labels(c.pointee.n_parameters, "parameters") { place in unsafe (c.pointee.parameters[place]?.pointee.key, c.pointee.parameters[place]?.pointee.value) }
     }
+    self.watched = unsafe c.pointee.watched != 0
   }
 
   @inline(never)
@@ -2829,6 +2838,7 @@ extension Execution: @unsafe ProtobufCBacked {
         unsafe entry.pointee.value = value
       }
     }
+    unsafe c.pointee.watched = watched ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2913,6 +2923,7 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("stopError", stopError)
     writer.field("reportError", reportError)
     writer.field("parameters", labels: parameters)
+    writer.field("watched", watched)
     writer.endObject()
   }
 }

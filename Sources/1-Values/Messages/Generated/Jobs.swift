@@ -262,6 +262,11 @@ public struct Job: WireMessage {
   /// or through other listeners. Default: 0.
   public var reenter: UInt32 = 0
   public var includeParts: Bool?
+  /// Only watch the job: something else starts it, such as cron, and `clusterctl watch` reports each run.
+  ///
+  /// The cluster never starts a watched job, and its schedules say when a run is expected. Settings for
+  /// starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.
+  public var watched: Bool = false
   /// Output only. The time of the job's next scheduled run.
   public var nextRunTime: Instant?
   /// Output only. When the job last ran.
@@ -310,7 +315,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, watched: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -374,6 +379,7 @@ public struct Job: WireMessage {
     self.coalesce = coalesce
     self.reenter = reenter
     self.includeParts = includeParts
+    self.watched = watched
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -1000,8 +1006,10 @@ public struct JobSummary: WireMessage {
   /// What the job used to take, up to 30 days or twelve runs ago. It is set only if the job has become
   /// much slower: `usual_duration` is at least twice as long, and at least ten seconds longer.
   public var formerDuration: TimeSpan?
+  /// Whether the job is watched, so that the cluster never starts it.
+  public var watched: Bool = false
 
-  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: TimeSpan? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil, formerDuration: TimeSpan? = nil) {
+  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: TimeSpan? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil, formerDuration: TimeSpan? = nil, watched: Bool = false) {
     self.name = name
     self.module = module
     self.queue = queue
@@ -1025,6 +1033,7 @@ public struct JobSummary: WireMessage {
     self.events = events
     self.atBoot = atBoot
     self.formerDuration = formerDuration
+    self.watched = watched
     self.healthBox = health.map { Box($0) }
   }
 
@@ -1403,7 +1412,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(366) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1554,6 +1563,7 @@ extension Job: @unsafe ProtobufCBacked {
     if unsafe c.pointee.include_parts_presence_case.rawValue == 94 {
       self.includeParts = unsafe c.pointee.include_parts != 0
     }
+    self.watched = unsafe c.pointee.watched != 0
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -1802,6 +1812,7 @@ extension Job: @unsafe ProtobufCBacked {
       unsafe c.pointee.include_parts_presence_case = .init(rawValue: 94)
       unsafe c.pointee.include_parts = includeParts ? 1 : 0
     }
+    unsafe c.pointee.watched = watched ? 1 : 0
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -1926,6 +1937,7 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("coalesce", coalesce)
     writer.field("reenter", reenter)
     if let includeParts { writer.present("includeParts", includeParts) }
+    writer.field("watched", watched)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -1950,7 +1962,7 @@ extension Job: @unsafe ProtobufCBacked {
 extension FlowStep: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(367) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -2155,7 +2167,7 @@ extension FlowStep: @unsafe ProtobufCBacked {
 extension JobRevision: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobRevision
   public static var typeName: String { "carillon.v1.JobRevision" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(368) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_revision()
   }
@@ -2247,7 +2259,7 @@ extension JobRevision: @unsafe ProtobufCBacked {
 extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsRequest
   public static var typeName: String { "carillon.v1.ListJobVersionsRequest" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_request()
   }
@@ -2294,7 +2306,7 @@ extension ListJobVersionsRequest: @unsafe ProtobufCBacked {
 extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobVersionsResponse
   public static var typeName: String { "carillon.v1.ListJobVersionsResponse" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_versions_response()
   }
@@ -2341,7 +2353,7 @@ extension ListJobVersionsResponse: @unsafe ProtobufCBacked {
 extension GetJobVersionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobVersionRequest
   public static var typeName: String { "carillon.v1.GetJobVersionRequest" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(371) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_version_request()
   }
@@ -2383,7 +2395,7 @@ extension GetJobVersionRequest: @unsafe ProtobufCBacked {
 extension RollbackJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RollbackJobRequest
   public static var typeName: String { "carillon.v1.RollbackJobRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(372) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_job_request()
   }
@@ -2431,7 +2443,7 @@ extension RollbackJobRequest: @unsafe ProtobufCBacked {
 extension IndexedLabel: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(373) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -2475,7 +2487,7 @@ extension IndexedLabel: @unsafe ProtobufCBacked {
 extension EndedExecution: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(374) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -2519,7 +2531,7 @@ extension EndedExecution: @unsafe ProtobufCBacked {
 extension CreateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(375) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -2563,7 +2575,7 @@ extension CreateJobRequest: @unsafe ProtobufCBacked {
 extension GetJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(374) }
+  public static var rules: MessageRules { MessageRules(376) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -2602,7 +2614,7 @@ extension GetJobRequest: @unsafe ProtobufCBacked {
 extension ListJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(375) }
+  public static var rules: MessageRules { MessageRules(377) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -2667,7 +2679,7 @@ extension ListJobsRequest: @unsafe ProtobufCBacked {
 extension ListJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(376) }
+  public static var rules: MessageRules { MessageRules(378) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -2729,7 +2741,7 @@ extension ListJobsResponse: @unsafe ProtobufCBacked {
 extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(377) }
+  public static var rules: MessageRules { MessageRules(379) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -2797,7 +2809,7 @@ extension SummarizeJobsRequest: @unsafe ProtobufCBacked {
 extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(378) }
+  public static var rules: MessageRules { MessageRules(380) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -2857,7 +2869,7 @@ extension SummarizeJobsResponse: @unsafe ProtobufCBacked {
 extension JobSummary: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(379) }
+  public static var rules: MessageRules { MessageRules(381) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -2913,6 +2925,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
       self.health = try unsafe Reading.message(c.pointee.health, "health")
     }
     if unsafe c.pointee.former_duration != nil { self.formerDuration = try unsafe Reading.timeout(c.pointee.former_duration, "former_duration") }
+    self.watched = unsafe c.pointee.watched != 0
   }
 
   @inline(never)
@@ -2977,6 +2990,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
     if let formerDuration {
       unsafe c.pointee.former_duration = Writing.timeout(formerDuration)
     }
+    unsafe c.pointee.watched = watched ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3005,6 +3019,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
     writer.field("atBoot", atBoot)
     writer.field("health", health)
     writer.field("formerDuration", formerDuration)
+    writer.field("watched", watched)
     writer.endObject()
   }
 }
@@ -3012,7 +3027,7 @@ extension JobSummary: @unsafe ProtobufCBacked {
 extension JobSummary.Run: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(380) }
+  public static var rules: MessageRules { MessageRules(382) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -3064,7 +3079,7 @@ extension JobSummary.Run: @unsafe ProtobufCBacked {
 extension ListJobDaysRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(381) }
+  public static var rules: MessageRules { MessageRules(383) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -3108,7 +3123,7 @@ extension ListJobDaysRequest: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(382) }
+  public static var rules: MessageRules { MessageRules(384) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -3157,7 +3172,7 @@ extension ListJobDaysResponse: @unsafe ProtobufCBacked {
 extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(383) }
+  public static var rules: MessageRules { MessageRules(385) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -3220,7 +3235,7 @@ extension ListJobDaysResponse.Day: @unsafe ProtobufCBacked {
 extension UpdateJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(384) }
+  public static var rules: MessageRules { MessageRules(386) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -3272,7 +3287,7 @@ extension UpdateJobRequest: @unsafe ProtobufCBacked {
 extension RenameJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RenameJobRequest
   public static var typeName: String { "carillon.v1.RenameJobRequest" }
-  public static var rules: MessageRules { MessageRules(385) }
+  public static var rules: MessageRules { MessageRules(387) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rename_job_request()
   }
@@ -3322,7 +3337,7 @@ extension RenameJobRequest: @unsafe ProtobufCBacked {
 extension DeleteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(386) }
+  public static var rules: MessageRules { MessageRules(388) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -3370,7 +3385,7 @@ extension DeleteJobRequest: @unsafe ProtobufCBacked {
 extension EnableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(387) }
+  public static var rules: MessageRules { MessageRules(389) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -3412,7 +3427,7 @@ extension EnableJobRequest: @unsafe ProtobufCBacked {
 extension DisableJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(388) }
+  public static var rules: MessageRules { MessageRules(390) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -3462,7 +3477,7 @@ extension DisableJobRequest: @unsafe ProtobufCBacked {
 extension ExecuteJobRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(389) }
+  public static var rules: MessageRules { MessageRules(391) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -3554,7 +3569,7 @@ extension ExecuteJobRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(390) }
+  public static var rules: MessageRules { MessageRules(392) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -3642,7 +3657,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(391) }
+  public static var rules: MessageRules { MessageRules(393) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -3684,7 +3699,7 @@ extension ApplyJobsResponse: @unsafe ProtobufCBacked {
 extension ApplyJobsResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(392) }
+  public static var rules: MessageRules { MessageRules(394) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -33,6 +33,8 @@ public struct Access: WireMessage {
     case syncer
     /// May do what viewers may do, and approve or reject the executions that an operator may approve.
     case approver
+    /// May report the runs of watched jobs with ReportRun, and nothing else.
+    case reporter
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -49,6 +51,7 @@ public struct Access: WireMessage {
       case 8: self = .backup
       case 9: self = .syncer
       case 10: self = .approver
+      case 16: self = .reporter
       default: self = .unrecognized(rawValue)
       }
     }
@@ -66,6 +69,7 @@ public struct Access: WireMessage {
       case .backup: 8
       case .syncer: 9
       case .approver: 10
+      case .reporter: 16
       case .unrecognized(let value): value
       }
     }
@@ -83,11 +87,12 @@ public struct Access: WireMessage {
       case .backup: "BACKUP"
       case .syncer: "SYNCER"
       case .approver: "APPROVER"
+      case .reporter: "REPORTER"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone, .runner, .backup, .syncer, .approver]
+    public static let allCases: [Self] = [.unspecified, .viewer, .`operator`, .publisher, .worker, .admin, .anyone, .runner, .backup, .syncer, .approver, .reporter]
   }
 
 

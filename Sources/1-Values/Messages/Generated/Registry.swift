@@ -399,6 +399,8 @@ public enum Registry {
     ReplayEventsRequest.self,
     ReportProgressRequest.self,
     ReportProgressResponse.self,
+    ReportRunRequest.self,
+    ReportRunResponse.self,
     ReprioritizeQueueRequest.self,
     RequeueDeadLettersRequest.self,
     RequeueExecutionsRequest.self,

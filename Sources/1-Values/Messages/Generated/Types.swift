@@ -1239,6 +1239,8 @@ public struct JobHealth: WireMessage {
     case hostLeftOut
     /// STALE: `count` runs have skipped their work, and no run has succeeded within `limit`.
     case workSkipped
+    /// FAILING: the job is no longer watched, but something else on `host` still starts it.
+    case runsTwice
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -1259,6 +1261,7 @@ public struct JobHealth: WireMessage {
       case 12: self = .pauseImposed
       case 20: self = .hostLeftOut
       case 21: self = .workSkipped
+      case 27: self = .runsTwice
       default: self = .unrecognized(rawValue)
       }
     }
@@ -1280,6 +1283,7 @@ public struct JobHealth: WireMessage {
       case .pauseImposed: 12
       case .hostLeftOut: 20
       case .workSkipped: 21
+      case .runsTwice: 27
       case .unrecognized(let value): value
       }
     }
@@ -1301,11 +1305,12 @@ public struct JobHealth: WireMessage {
       case .pauseImposed: "PAUSE_IMPOSED"
       case .hostLeftOut: "HOST_LEFT_OUT"
       case .workSkipped: "WORK_SKIPPED"
+      case .runsTwice: "RUNS_TWICE"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped]
+    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess, .stopFailed, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped, .runsTwice]
   }
 
   /// The job's overall health.
@@ -1337,8 +1342,10 @@ public struct JobHealth: WireMessage {
   public var cause: String = ""
   /// The schedule, queue, module, freeze or job that the reason refers to.
   public var subject: String = ""
+  /// Whether the job is watched, so that the cluster cannot start, repeat or stop its runs.
+  public var watched: Bool = false
 
-  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "", subject: String = "") {
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "", subject: String = "", watched: Bool = false) {
     self.state = state
     self.reason = reason
     self.message = message
@@ -1353,6 +1360,7 @@ public struct JobHealth: WireMessage {
     self.step = step
     self.cause = cause
     self.subject = subject
+    self.watched = watched
   }
 
   public init() {}
@@ -2692,6 +2700,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    self.watched = unsafe c.pointee.watched != 0
   }
 
   @inline(never)
@@ -2733,6 +2742,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
     if !subject.isEmpty {
       unsafe c.pointee.subject = Writing.bytes(subject)
     }
+    unsafe c.pointee.watched = watched ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2751,6 +2761,7 @@ extension JobHealth: @unsafe ProtobufCBacked {
     writer.field("step", step)
     writer.field("cause", cause)
     writer.field("subject", subject)
+    writer.field("watched", watched)
     writer.endObject()
   }
 }

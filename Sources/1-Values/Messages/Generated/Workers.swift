@@ -1728,6 +1728,63 @@ public struct InheritedValues: WireMessage {
   public init() {}
 }
 
+public struct ReportRunRequest: WireMessage {
+  /// The job's name or ID.
+  public var job: String = ""
+  /// A unique ID of at most 128 bytes, which the caller chooses and repeats in each report of the run.
+  public var runId: String = ""
+  /// The host of the run, at most 255 bytes.
+  public var host: String = ""
+  /// When the run started, by the host's clock. The run belongs to the last scheduled time up to this one.
+  public var startTime: Instant?
+  /// How long the run took, at most 366 days. If neither this field nor `lost` is set, the run is still
+  /// in progress.
+  public var duration: TimeSpan?
+  /// The exit code. The run has failed unless it is 0 or one of the job's `success_exit_codes`.
+  public var exitCode: Int32 = 0
+  /// The signal that ended the command, if one did.
+  public var signal: UInt32 = 0
+  /// Whether the run's outcome is unknown, for example because its host has rebooted.
+  public var lost: Bool = false
+  /// Why the run has failed. A longer text is truncated to 8 KiB.
+  public var error: String = ""
+  /// The whole log of a run that has ended, as `data` or `text`. The cluster masks it with the job's rules,
+  /// and keeps its end if it exceeds the job's limit.
+  public var log: LogChunk?
+  /// Whether the log contains only the reporter's own messages, which do not cause an OUTPUT notification.
+  public var noOutput: Bool = false
+  /// If true, only checks that the job is watched and that the caller may report for it.
+  public var validateOnly: Bool = false
+
+  public init(job: String = "", runId: String = "", host: String = "", startTime: Instant? = nil, duration: TimeSpan? = nil, exitCode: Int32 = 0, signal: UInt32 = 0, lost: Bool = false, error: String = "", log: LogChunk? = nil, noOutput: Bool = false, validateOnly: Bool = false) {
+    self.job = job
+    self.runId = runId
+    self.host = host
+    self.startTime = startTime
+    self.duration = duration
+    self.exitCode = exitCode
+    self.signal = signal
+    self.lost = lost
+    self.error = error
+    self.log = log
+    self.noOutput = noOutput
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct ReportRunResponse: WireMessage {
+  /// The ID of the run's execution. It is empty if the report has changed no execution.
+  public var execution: String = ""
+
+  public init(execution: String = "") {
+    self.execution = execution
+  }
+
+  public init() {}
+}
+
 
 extension HeldLease: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__HeldLease
@@ -5436,6 +5493,131 @@ extension InheritedValues: @unsafe ProtobufCBacked {
     writer.beginObject()
     writer.field("schema", json: schema, contentType: "")
     writer.field("values", json: values, contentType: "")
+    writer.endObject()
+  }
+}
+
+extension ReportRunRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReportRunRequest
+  public static var typeName: String { "carillon.v1.ReportRunRequest" }
+  public static var rules: MessageRules { MessageRules(229) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__report_run_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.run_id.len > 0 { self.runId = try unsafe Reading.text(c.pointee.run_id, "run_id") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    if unsafe c.pointee.duration != nil { self.duration = try unsafe Reading.timeout(c.pointee.duration, "duration") }
+    self.exitCode = unsafe c.pointee.exit_code
+    self.signal = unsafe c.pointee.signal
+    self.lost = unsafe c.pointee.lost != 0
+    if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
+    if unsafe c.pointee.log != nil {
+      self.log = try unsafe Reading.message(c.pointee.log, "log")
+    }
+    self.noOutput = unsafe c.pointee.no_output != 0
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__report_run_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !runId.isEmpty {
+      unsafe c.pointee.run_id = Writing.bytes(runId)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    if let duration {
+      unsafe c.pointee.duration = Writing.timeout(duration)
+    }
+    unsafe c.pointee.exit_code = exitCode
+    unsafe c.pointee.signal = signal
+    unsafe c.pointee.lost = lost ? 1 : 0
+    if !error.isEmpty {
+      unsafe c.pointee.error = Writing.bytes(error)
+    }
+    if let log {
+      unsafe c.pointee.log = Writing.message(log)
+    }
+    unsafe c.pointee.no_output = noOutput ? 1 : 0
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("runId", runId)
+    writer.field("host", host)
+    writer.field("startTime", startTime)
+    writer.field("duration", duration)
+    writer.field("exitCode", exitCode)
+    writer.field("signal", signal)
+    writer.field("lost", lost)
+    writer.field("error", error)
+    writer.field("log", log)
+    writer.field("noOutput", noOutput)
+    writer.field("validateOnly", validateOnly)
+    writer.endObject()
+  }
+}
+
+extension ReportRunResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__ReportRunResponse
+  public static var typeName: String { "carillon.v1.ReportRunResponse" }
+  public static var rules: MessageRules { MessageRules(230) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__report_run_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__report_run_response__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
     writer.endObject()
   }
 }

@@ -911,6 +911,7 @@ extension Comments {
     carillon.v1.Execution.version Executions have no versions. Use FollowExecution to receive each change.
     carillon.v1.Execution.waiting The reason why the execution is not running yet.
     carillon.v1.Execution.warnings Human-readable warnings about the request.
+    carillon.v1.Execution.watched Whether the execution records a run of a watched job, which the cluster neither starts nor stops.
     carillon.v1.Execution.worker The name of the worker that runs or ran the last attempt.
     carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one. See `Attempt.host`.
     carillon.v1.Execution.worker_lost_time When the cluster noticed that the worker had stopped responding. It is set only while the execution is RUNNING on such a worker.
@@ -1358,6 +1359,7 @@ extension Comments {
     carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
     carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
+    carillon.v1.Job.watched Only watch the job: something else starts it, such as cron, and `clusterctl watch` reports each run.	The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.
     carillon.v1.Job.workspace Give each run a directory that the steps on its host share. The run then never moves.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
     carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
     carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
@@ -1376,6 +1378,7 @@ extension Comments {
     carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
     carillon.v1.JobHealth.subject The schedule, queue, module, freeze or job that the reason refers to.
     carillon.v1.JobHealth.usual_duration The usual duration of the job's attempts.
+    carillon.v1.JobHealth.watched Whether the job is watched, so that the cluster cannot start, repeat or stop its runs.
     carillon.v1.JobNotice A notification about one job, for one recipient.
     carillon.v1.JobNotice.attempt The number of the attempt.
     carillon.v1.JobNotice.changes What changed since the job's last success. It is set only in the messages about a failure.
@@ -1463,6 +1466,7 @@ extension Comments {
     carillon.v1.JobSummary.stuck The job's next execution, if that execution has no worker, is paused or disabled, or has waited for five minutes.
     carillon.v1.JobSummary.usual_duration The median duration of the last five attempts that completed.
     carillon.v1.JobSummary.waiting The number of waiting executions.
+    carillon.v1.JobSummary.watched Whether the job is watched, so that the cluster never starts it.
     carillon.v1.KeepAliveRequest.held All leases that the worker holds.
     carillon.v1.KeepAliveRequest.last_grant The `grant` number of the last lease that the worker received.
     carillon.v1.KeepAliveRequest.session The ID of the worker's session.
@@ -2229,6 +2233,19 @@ extension Comments {
     carillon.v1.ReportProgressRequest.progress The attempt and its progress.
     carillon.v1.ReportProgressRequest.session The ID of the worker's session.
     carillon.v1.ReportProgressResponse.cancelling Whether the worker should stop the attempt.
+    carillon.v1.ReportRunRequest.duration How long the run took, at most 366 days. If neither this field nor `lost` is set, the run is still in progress.
+    carillon.v1.ReportRunRequest.error Why the run has failed. A longer text is truncated to 8 KiB.
+    carillon.v1.ReportRunRequest.exit_code The exit code. The run has failed unless it is 0 or one of the job's `success_exit_codes`.
+    carillon.v1.ReportRunRequest.host The host of the run, at most 255 bytes.
+    carillon.v1.ReportRunRequest.job The job's name or ID.
+    carillon.v1.ReportRunRequest.log The whole log of a run that has ended, as `data` or `text`. The cluster masks it with the job's rules, and keeps its end if it exceeds the job's limit.
+    carillon.v1.ReportRunRequest.lost Whether the run's outcome is unknown, for example because its host has rebooted.
+    carillon.v1.ReportRunRequest.no_output Whether the log contains only the reporter's own messages, which do not cause an OUTPUT notification.
+    carillon.v1.ReportRunRequest.run_id A unique ID of at most 128 bytes, which the caller chooses and repeats in each report of the run.
+    carillon.v1.ReportRunRequest.signal The signal that ended the command, if one did.
+    carillon.v1.ReportRunRequest.start_time When the run started, by the host's clock. The run belongs to the last scheduled time up to this one.
+    carillon.v1.ReportRunRequest.validate_only If true, only checks that the job is watched and that the caller may report for it.
+    carillon.v1.ReportRunResponse.execution The ID of the run's execution. It is empty if the report has changed no execution.
     carillon.v1.ReprioritizeQueueRequest.filter A filter expression, as for ListExecutions. An empty filter selects all waiting executions.
     carillon.v1.ReprioritizeQueueRequest.priority The new priority, from 1 (highest) to 9 (lowest). Required.
     carillon.v1.ReprioritizeQueueRequest.queue The name of the queue.
@@ -2968,6 +2985,7 @@ extension Comments {
     carillon.v1.WorkerService.ListWorkers Lists the workers that have a session.
     carillon.v1.WorkerService.OpenSession Opens a session for a worker, or resumes an existing one.
     carillon.v1.WorkerService.ReportProgress Reports the progress of a running attempt.
+    carillon.v1.WorkerService.ReportRun Reports the start or the end of a run of a watched job. It needs no session, and a repeated report changes nothing. If the job is no longer watched, a run that started since makes it unhealthy.
     carillon.v1.WorkerService.Work Runs a worker's session over one bidirectional stream. The first request is a `Hello`, and the cluster sends each lease as soon as it grants it.
     carillon.v1.ZoneData Information about the cluster's time zone data.
     carillon.v1.ZoneData.apply_time Use the time of the event `zones.updated`.

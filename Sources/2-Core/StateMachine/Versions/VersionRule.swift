@@ -397,6 +397,8 @@ public struct VersionRule: Sendable {
   /// Teams exist. Holds, a run's hosts, a manifest's schedules and new jobs of a synced set follow the
   /// rights of whoever causes them.
   public static let teams = VersionRule(since: .v12)
+  /// The reporter role exists, for the runs of watched jobs.
+  public static let watchedJobs = VersionRule(since: .v12)
   /// Only the listeners whose filters match count against the limit, and each one beyond it alerts.
   public static let matchingListeners = VersionRule(since: .v12)
   /// An approval can name its approvers, and can exclude the last editor, whom each job records.

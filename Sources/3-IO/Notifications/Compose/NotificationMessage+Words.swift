@@ -127,6 +127,7 @@ extension NotificationContent {
       case .pauseImposed: "remained paused"
       case .hostLeftOut: "did not run"
       case .workSkipped: "kept skipping work"
+      case .runsTwice: "ran twice"
       default: resolution ?? kind.words
       }
     return kind == .output && isFailure ? "failed and \(words)" : words

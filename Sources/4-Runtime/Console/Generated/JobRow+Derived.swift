@@ -123,6 +123,7 @@ extension FormRow<Job> {
     case "coalesce": checkbox(for: info, \.coalesce)
     case "reenter": number(for: info, \.reenter)
     case "include_parts": optionalCheckbox(for: info, \.includeParts)
+    case "watched": checkbox(for: info, \.watched)
     default: nil
     }
   }

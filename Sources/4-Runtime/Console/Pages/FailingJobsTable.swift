@@ -129,9 +129,11 @@ struct FailingJobsTable {
       dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
     let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
-    var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
+    var actions = job.runButton(rights)
     if job.deadLetters > 0 {
-      let latest = dead.map { rights.button("Run again…", Link.execution($0.id) / "requeue") }
+      let latest = (job.watched ? nil : dead).map {
+        rights.button("Run again…", Link.execution($0.id) / "requeue")
+      }
       actions = (latest ?? "") + rights.button("Dismiss…", dismiss)
     }
     let shown = failing == nil ? dead : last

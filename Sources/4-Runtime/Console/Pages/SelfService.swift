@@ -77,7 +77,7 @@ enum SelfService {
   }
 
   private static func button(_ job: Job, _ context: RequestContext) -> HTML {
-    context.button("Run…", job.link / "run", for: .runner)
+    job.watched ? "" : context.button("Run…", job.link / "run", for: .runner)
   }
 
   private static func runs(of job: String, _ context: RequestContext) async throws -> HTML {

@@ -1,3 +1,4 @@
+internal import Masking
 internal import Messages
 internal import StateMachine
 internal import Units
@@ -57,6 +58,39 @@ extension Checks {
     measured.uncompressedBytes = UInt32(
       clamping: lines.reduce(0) { $0 + $1.text.utf8.count + 1 })
     return measured
+  }
+
+  /// Masks a report and cuts its log to size, because a reporter has no lease that tells it the rules.
+  static func report(
+    _ given: ReportRunRequest, masking: MaskingPolicy?, maxBytes: UInt64, now: Instant
+  ) throws(Failure) -> ReportRunRequest {
+    let masker = Masker(usesDefaults: masking?.defaults ?? true, rules: masking?.rules ?? [])
+    var report = given
+    report.error = masker.mask(given.error.prefix(bytes: 16 << 10))
+    guard let chunk = given.log else { return report }
+    var lines = try LogLines(decoding: log(chunk, at: "log", now: now).data).lines
+    // The lines are masked together, because a private key spans several of them.
+    let joined = lines.map { $0.text.utf8.map { $0 == 0x0A ? 0x20 : $0 } }.joined(separator: [0x0A])
+    let texts = Bytes(masker.mask(String(decoding: Bytes(joined), as: UTF8.self)).utf8)
+      .split(separator: 0x0A, omittingEmptySubsequences: false).prefix(lines.count)
+    var (size, cut) = (UInt64(texts.reduce(0) { $0 + $1.count + 1 }), UInt64(0))
+    var kept: [LogLine] = []
+    for (index, text) in texts.enumerated() {
+      let bytes = UInt64(text.count + 1)
+      if size > maxBytes {
+        (size, cut) = (size - bytes, cut + bytes)
+        continue
+      }
+      lines[index].text = String(decoding: text, as: UTF8.self)
+      lines[index].offset = kept.last.map { $0.offset + UInt64($0.text.utf8.count + 1) } ?? 0
+      lines[index].attempt = 1
+      if kept.isEmpty { lines[index].droppedBytes &+= cut }
+      kept.append(lines[index])
+    }
+    report.log = LogChunk(
+      data: LogLines(lines: kept).encoded(), uncompressedBytes: UInt32(clamping: size),
+      droppedBytes: chunk.droppedBytes &+ cut)
+    return report
   }
 
   /// With this limit, the encoded lines of a text field always fit into `StateMachine.maxLogBytes`.

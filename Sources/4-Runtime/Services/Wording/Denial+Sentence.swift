@@ -159,6 +159,7 @@ extension AccessGrant {
       case .runner: "run jobs"
       case .syncer: "sync owner \(owner)'s jobs"
       case .approver: "approve runs of jobs"
+      case .reporter: "report runs of jobs"
       case .backup: "take backups"
       case .publisher: "publish events"
       case .worker: "run handlers"

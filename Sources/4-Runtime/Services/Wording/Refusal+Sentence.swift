@@ -257,6 +257,13 @@ extension Refusal {
       job \(quoted(job)) is being deleted, and its name stays in use until its last execution \
       finishes: wait, or choose another name
       """
+    case .jobWatched(let job):
+      """
+      job \(quoted(job)) is watched, so the cluster cannot start or stop it: run its command on its host, \
+      or hand the job over with 'clusterctl import enable' or 'clusterctl job update --no-watched'
+      """
+    case .jobNotWatched(let job):
+      "job \(quoted(job)) is not watched, so the cluster starts it: remove its line from the crontab"
     case .jobDeleted(let job, let live):
       "job \(quoted(job)) has been deleted, but still has \(unfinished(live))"
     case .noModuleVersion(let module, let release):

@@ -23,6 +23,8 @@ extension RenameObstacle {
       case .consumer: "a consumer\(name) selects events by job: put both names in its filter"
       case .alert:
         "it has an unresolved alert under this name: rename the job after it has recovered"
+      case .watched:
+        "it is watched, and its wrapper reports under this name: hand the job over first"
       case .hold: "it has placed a hold: wait for the hold to end, or release it"
       case .operation:
         "an operation\(name) selects executions by name: wait for it to end, or cancel it"

@@ -18,6 +18,7 @@ struct WorkerService {
     SessionOpening(context: context).register(&router, Method.openSession)
     SessionClosing(context: context).register(&router, Method.closeSession)
     sessionWrites(&router)
+    reportRun(&router, Method.reportRun)
     keepAlive(&router, Method.keepAlive)
     LeasePoll.register(context, &router, Method.leaseExecutions)
     WorkerList(context: context).register(&router)
@@ -52,6 +53,21 @@ struct WorkerService {
     }
     context.registerWrite(&router, Method.reportProgress, .reportProgress)
     context.registerWrite(&router, Method.extendLease, .extendLease)
+  }
+
+  private func reportRun(_ router: inout Router, _ method: Messages.Method) {
+    let node = context.node
+    node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let job = (try? ReportRunRequest(decoding: call.request))?.job ?? ""
+      let (rules, now) = (node.readMachine { $0.logRules(ofJob: job) }, node.wallClock)
+      context.handle(call, method, .reportRun) { (body, _) throws(Failure) in
+        guard let rules else { throw ServiceContext.busy }
+        let report = try Checks.report(
+          ReportRunRequest(decoding: body), masking: rules.masking, maxBytes: rules.maxBytes,
+          now: now)
+        return ServiceContext.ConvertedRequest(kind: .reportRun, body: report.encoded())
+      }
+    }
   }
 
   private func keepAlive(_ router: inout Router, _ method: Messages.Method) {

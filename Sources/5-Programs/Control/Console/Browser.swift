@@ -1,3 +1,4 @@
+internal import CLinux
 internal import Glibc
 
 /// Starts the user's browser. No shell is involved, so a URL cannot inject a command.

@@ -32,6 +32,7 @@ class Access(_Message):
     BACKUP: _b.int
     SYNCER: _b.int
     APPROVER: _b.int
+    REPORTER: _b.int
     def __init__(_self
     ) -> None: ...
 
@@ -390,6 +391,7 @@ class JobHealth(_Message):
     PAUSE_IMPOSED: _b.int
     HOST_LEFT_OUT: _b.int
     WORK_SKIPPED: _b.int
+    RUNS_TWICE: _b.int
     state: _b.int
     reason: _b.int
     message: _b.str
@@ -404,6 +406,7 @@ class JobHealth(_Message):
     step: _b.str
     cause: _b.str
     subject: _b.str
+    watched: _b.bool
     def __init__(_self, *,
         state: _b.int | _b.str | None = ...,
         reason: _b.int | _b.str | None = ...,
@@ -419,6 +422,7 @@ class JobHealth(_Message):
         step: _b.str | None = ...,
         cause: _b.str | None = ...,
         subject: _b.str | None = ...,
+        watched: _b.bool | None = ...,
     ) -> None: ...
 class LogPolicy(_Message):
     Overflow: _Enum
@@ -1352,6 +1356,7 @@ class Execution(_Message):
     stop_error: _b.str
     report_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
+    watched: _b.bool
     def __init__(_self, *,
         id: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -1430,6 +1435,7 @@ class Execution(_Message):
         stop_error: _b.str | None = ...,
         report_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
+        watched: _b.bool | None = ...,
     ) -> None: ...
 class OmittedHosts(_Message):
     Reason: _Enum
@@ -1481,6 +1487,7 @@ class Waiting(_Message):
     QUEUE_LIMIT: _b.int
     PREDECESSOR: _b.int
     CHILDREN: _b.int
+    REPORT: _b.int
     Subject: _Enum
     SUBJECT_UNSPECIFIED: _b.int
     JOB: _b.int
@@ -3545,6 +3552,38 @@ class InheritedValues(_Message):
         schema: _b.bytes | None = ...,
         values: _b.bytes | None = ...,
     ) -> None: ...
+class ReportRunRequest(_Message):
+    job: _b.str
+    run_id: _b.str
+    host: _b.str
+    start_time: _timestamp.Timestamp
+    duration: _duration.Duration
+    exit_code: _b.int
+    signal: _b.int
+    lost: _b.bool
+    error: _b.str
+    log: _api.LogChunk
+    no_output: _b.bool
+    validate_only: _b.bool
+    def __init__(_self, *,
+        job: _b.str | None = ...,
+        run_id: _b.str | None = ...,
+        host: _b.str | None = ...,
+        start_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        exit_code: _b.int | None = ...,
+        signal: _b.int | None = ...,
+        lost: _b.bool | None = ...,
+        error: _b.str | None = ...,
+        log: _api.LogChunk | _b.dict[_b.str, _t.Any] | None = ...,
+        no_output: _b.bool | None = ...,
+        validate_only: _b.bool | None = ...,
+    ) -> None: ...
+class ReportRunResponse(_Message):
+    execution: _b.str
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+    ) -> None: ...
 
 # carillon/v1/queues.proto
 class Queue(_Message):
@@ -5326,6 +5365,7 @@ class Job(_Message):
     coalesce: _b.bool
     reenter: _b.int
     include_parts: _b.bool
+    watched: _b.bool
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -5413,6 +5453,7 @@ class Job(_Message):
         coalesce: _b.bool | None = ...,
         reenter: _b.int | None = ...,
         include_parts: _b.bool | None = ...,
+        watched: _b.bool | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,
@@ -5687,6 +5728,7 @@ class JobSummary(_Message):
     at_boot: _b.bool
     health: _api.JobHealth
     former_duration: _duration.Duration
+    watched: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         module: _b.str | None = ...,
@@ -5712,6 +5754,7 @@ class JobSummary(_Message):
         at_boot: _b.bool | None = ...,
         health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
         former_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        watched: _b.bool | None = ...,
     ) -> None: ...
 class ListJobDaysRequest(_Message):
     job: _b.str
@@ -7178,6 +7221,7 @@ class WorkerService:
     ListChildResults: _Method[ListChildResultsRequest, ListChildResultsResponse]
     CheckWorkspaces: _Method[CheckWorkspacesRequest, CheckWorkspacesResponse]
     CloseSession: _Method[CloseSessionRequest, _empty.Empty]
+    ReportRun: _Method[ReportRunRequest, ReportRunResponse]
     ListWorkers: _Method[ListWorkersRequest, ListWorkersResponse]
     GetWorker: _Method[GetWorkerRequest, Worker]
     DrainWorker: _Method[DrainWorkerRequest, Worker]

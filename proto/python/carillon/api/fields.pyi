@@ -74,6 +74,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "coalesce": "bool | None",
     "reenter": "int | None",
     "include_parts": "bool | None",
+    "watched": "bool | None",
 }, total=False)
 ScheduleKeywords = _t.TypedDict("ScheduleKeywords", {
     "cron": "str | None",

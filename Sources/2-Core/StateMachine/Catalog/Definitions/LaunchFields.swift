@@ -17,8 +17,23 @@ extension FieldTable<Job> {
       check: LaunchCheck.path),
     row("user", \.user, "user", .text(max: LaunchCheck.maxUserBytes), check: LaunchCheck.user),
     row("wait_for_background", \.waitForBackground, "waitForBackground", .flag),
-    keepBackground, successExitCodes, launcher, launcherOptions, reuse, expectReboot,
+    keepBackground, successExitCodes, launcher, launcherOptions, reuse, expectReboot, watched,
   ]
+
+  private static var watched: JobField {
+    var field = row("watched", \.watched, "watched", .flag, since: .v12)
+    field.check = { job, path throws(Refusal) in
+      // These fields make the cluster create executions, which nothing would ever report.
+      let others = [
+        ("steps", !job.steps.isEmpty), ("event", !job.event.isEmpty),
+        ("target", job.target?.isSpread == true),
+      ]
+      if job.watched, let other = others.first(where: \.1) {
+        throw .exclusive(path, other: other.0)
+      }
+    }
+    return field
+  }
 
   private static var expectReboot: JobField {
     var field = row("expect_reboot", \.expectReboot, "expectReboot", .flag, since: .v12)

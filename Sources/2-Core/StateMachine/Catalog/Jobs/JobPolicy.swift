@@ -16,6 +16,7 @@ public struct JobPolicy: Hashable, Sendable {
   /// Whether `clusterctl import` manages the job. Always false before machine version 10, which
   /// added the import record.
   var isImported = false
+  var isWatched = false
   var usesLauncher = false
   var hasStepLaunchers = false
   var reachesSSHHosts = false
@@ -36,6 +37,7 @@ public struct JobPolicy: Hashable, Sendable {
     notify = job.notify
     masking = job.masking
     isImported = !job.importRecord.isEmpty
+    isWatched = job.watched
     usesLauncher = !job.launcher.isEmpty
     hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }
     reachesSSHHosts = job.withEditionDefaults.sshHosts == true

@@ -115,4 +115,5 @@ public enum RenameObstacle: UInt8, Hashable, Sendable, CaseIterable {
   case binding, step, liveFlow, freeze, listener, consumer, alert, hold, operation
   /// A set of jobs still has the old name.
   case outdatedSet
+  case watched = 17
 }

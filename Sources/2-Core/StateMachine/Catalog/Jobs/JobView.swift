@@ -73,7 +73,7 @@ extension Rendering {
         """
       warnings.append(Warning(.fieldWithoutEffect, about: "logs.limit_bytes", message: text))
     }
-    if let text = placementWarning(ofJob: slot, in: machine) {
+    if !definition.policy.isWatched, let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
     warnings += machine.selectionWarnings(ofJob: slot)

@@ -138,6 +138,7 @@ extension StateMachine {
   private func obstacle(toRenaming slot: Int32, to new: String) -> (RenameObstacle, String)? {
     let (job, old) = (jobs[job: slot], jobs[job: slot].name)
     if job.isDeclared(by: job.module) { return (.manifest, moduleName(of: slot)) }
+    if isWatched(job: slot) { return (.watched, "") }
     if let binding = binding(separating: target(ofJob: old), from: new) {
       return (.binding, binding)
     }

@@ -159,7 +159,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     recordEarlierVersions(of: slot, current: previous, &output)
-    let old = jobs[job: slot].current
+    let (old, wasWatched) = (jobs[job: slot].current, isWatched(job: slot))
     noteListener(of: slot)
     let moved = moveVersions(of: slot, to: definition)
     entry.versionedJob = jobs[job: slot].id
@@ -186,6 +186,7 @@ extension StateMachine {
     }
     for version in moved where version != old { put(oldVersion: version, &output) }
     put(job: slot, &output)
+    if wasWatched != isWatched(job: slot) { noteWatchChange(of: slot, &output) }
   }
 
   func put(oldVersion slot: Int32, _ output: inout ApplyOutput) {
@@ -280,6 +281,7 @@ extension StateMachine {
     output.delete(Keys.key(.jobCounts, id))
     jobs[job: slot].counts.statistics.history.deleteDays(of: id, &output)
     flows.leftOut.set([], of: id, &output)
+    reports.update(id, &output) { $0 = ReportTable.Record() }
     closeAlerts(ofRemoved: slot, &output)
     removeWatch(of: id, &output)
     notificationState.watchdog.set(WatchdogTable.Record(), of: id, &output)

@@ -175,7 +175,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     if key.name == "enabled" { key.since = .v9 }
     if key.name == "payloadSchema" { key.since = .v10 }
     let isListed = (listenerKeys + ListenerOptions.keys).contains { $0.name == key.name }
-    return isListed || ["schedule", "timezone", "atBoot"].contains(key.name) ? nil : key
+    return isListed || ["schedule", "timezone", "atBoot", "watched"].contains(key.name) ? nil : key
   }
 
   private static let schedules = ManifestKey(

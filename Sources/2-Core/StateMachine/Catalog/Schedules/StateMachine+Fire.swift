@@ -58,6 +58,12 @@ extension StateMachine {
       guard times.count > 0 else { return }
       countFrozen(times.count, of: command, index)
       leaveOut(times, .frozen, on: freeze, index, &output)
+    } else if let job = jobs.slot(of: schedules[index].job), isWatched(job: job) {
+      // The policies for overlapping and missed runs do not bind whatever starts the job.
+      guard isInService(job) else { return skip(index, times, .disabled, &output) }
+      guard skipRequested(in: command, index, &output) < times.count else { return }
+      expectRun(
+        of: job, due: command.requested?.newestOther ?? command.through, schedule: index, &output)
     } else if isMissed, command.through < restore.lossEnd {
       times.count -= skipRequested(in: command, index, &output)
       guard times.count > 0 else { return }

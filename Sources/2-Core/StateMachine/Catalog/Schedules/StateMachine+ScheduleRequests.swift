@@ -120,6 +120,7 @@ extension StateMachine {
     _ request: TriggerScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let index = try scheduleIndex(request.schedule)
+    try checkNotWatched(job: schedules[index].job)
     let overlap = try ScheduleValidation.overlap(request.overlap, "overlap")
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(

@@ -56,6 +56,8 @@ enum Admission {
         table.jobs[Int(job)].disableRecord == nil
       else { return .jobDisabled }
     }
+    // This holds back the executions from before the job was watched, and their retries.
+    if table.versions[Int(current)].definition.policy.isWatched { return .jobDisabled }
     guard table.jobs[Int(job)].deletion.allowsStarts else { return .jobOutOfService }
     if table.jobs[Int(job)].isFrozen { return .frozen }
     let limit = table.versions[Int(current)].runLimit

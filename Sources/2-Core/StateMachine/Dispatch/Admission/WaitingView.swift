@@ -6,6 +6,10 @@ extension Rendering {
   /// waiting for its turn.
   static func waiting(_ machine: StateMachine, _ slot: Int32) -> Waiting {
     let live = machine.executions[slot]
+    if live.isWatched {
+      return Waiting(
+        reason: .report, detail: "the job is watched, and this run has not been reported yet")
+    }
     if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
     if live.blocks.contains(.predecessor) { return waitingForPredecessor(machine, slot) }
     if live.blocks.contains(.overlap), let other = machine.occupant(ofSchedule: live.schedule)?.text
@@ -43,8 +47,9 @@ extension Rendering {
         reason: .queuePaused, detail: "queue '\(queue.name)' is paused\(why)", on: [queue.name],
         subject: .queue)
     case .jobDisabled:
+      let state = machine.isWatched(job: live.job) ? "watched" : "disabled"
       return Waiting(
-        reason: .jobDisabled, detail: "job '\(job.name)' is disabled", on: [job.name],
+        reason: .jobDisabled, detail: "job '\(job.name)' is \(state)", on: [job.name],
         subject: .job)
     case .jobOutOfService:
       let module = machine.moduleName(of: live.job)

@@ -51,9 +51,9 @@ extension StateMachine {
   /// Returns the job's kind of work, or nil unless it is an enabled boot job.
   func bootKind(of job: Int32) -> ReadyIndex.KindName? {
     let current = jobs[job: job].current
-    guard jobs[version: current].runsAtBoot, jobs[version: current].definition.isEnabled else {
-      return nil
-    }
+    guard jobs[version: current].runsAtBoot, jobs[version: current].definition.isEnabled,
+      !isWatched(job: job)
+    else { return nil }
     return jobs.kindName(current, jobs[version: current].queue, nil)
   }
 

@@ -90,6 +90,7 @@ extension StateMachine {
   /// Returns the host of a running execution. It is empty if the worker names no host and the job is
   /// not placed, because the record would only repeat the worker's name.
   func host(of slot: Int32) -> String {
+    if executions[slot].isWatched { return executions[slot].addedHost }
     if !sessions.rebooting.isEmpty, let reboot = executions[slot].reboot { return reboot.host }
     guard let index = sessions.index(of: executions[slot].session),
       executions[slot].placement != nil

@@ -21,6 +21,7 @@ extension StateMachine {
       correctSchedules(rewind, command, &output)
       correctJobs(rewind, &output)
       notificationState.watchdog.correct(rewind, &output)
+      reports.correct(rewind, &output)
       restartWatchdog(&output)
       correctCluster(rewind, &output)
       clock.rewinds.all = clock.rewinds.all.suffix(Rewinds.maxCount - 1) + [rewind]

@@ -53,6 +53,7 @@ extension CommandKind {
     case .appendLogs: Spec("AppendLogs", .worker, AppendLogsResponse.rules, [.grows, .floods])
     case .reportProgress: Spec("ReportProgress", .worker, ReportProgressResponse.rules, .floods)
     case .extendLease: Spec("ExtendLease", .worker, ExtendLeaseResponse.rules, .floods)
+    case .reportRun: Spec("ReportRun", .reporter, ReportRunResponse.rules, [.grows, .floods])
     case .drainHost: Spec("DrainHost", .operator, Pause.rules, .clusterWide)
     case .resumeHost: Spec("ResumeHost", .operator, nil, .clusterWide)
     case .drainWorker: Spec("DrainWorker", .operator, Worker.rules, .clusterWide)

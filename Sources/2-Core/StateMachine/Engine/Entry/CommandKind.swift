@@ -239,4 +239,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case deleteTeam = 482
   case recordSync = 483
   case assignHost = 484
+
+  // Watched jobs. `Services` masks the log first.
+  case reportRun = 490
 }

@@ -97,6 +97,7 @@ extension StateMachine {
     case .appendLogs: try appendLogs(command.request(), command, &output)
     case .reportProgress: try reportProgress(command.request(), command, &output)
     case .extendLease: try extendLease(command.request(), command, &output)
+    case .reportRun: try reportRun(command.request(), command, &output)
     case .drainHost: try drainHost(command.request(), command, &output)
     case .resumeHost: try resumeHost(command.request(), &output)
     case .drainWorker: try drainWorker(command.request(), &output)

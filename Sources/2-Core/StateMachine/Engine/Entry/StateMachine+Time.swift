@@ -142,7 +142,7 @@ extension StateMachine {
         // approval does.
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
       } else if execution.phase == .waiting {
-        finish(item.slot, .expired, &output)
+        finish(item.slot, isNoLongerExpected(execution) ? .cancelled : .expired, &output)
       } else if execution.awaitsReboot || execution.isCutOffByReboot {
         endRebootWait(item.slot, &output)
       } else if execution.rejection != nil {

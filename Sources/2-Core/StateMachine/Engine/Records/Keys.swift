@@ -79,6 +79,7 @@ public import Units
 /// 55 name                     Team
 /// 56 name of a host           HostOwners
 /// 58                          LogArchive
+/// 5E job                      its record in ReportTable
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
 /// 82 execution                payload that is too large for NewExecutionRecord
@@ -191,6 +192,7 @@ public enum Keys {
     case team = 0x55
     case hostOwners = 0x56
     case logArchive = 0x58
+    case reports = 0x5E
     case finished = 0x80
     case creation = 0x81
     case payload = 0x82

@@ -195,6 +195,7 @@ extension StateMachine {
       case .coalescedRun: return machine.loadCoalesced(key, value)
       case .throttleWindow: return machine.throttles.load(key, value)
       case .hookCall: return machine.hookCalls.load(key, value)
+      case .reports: return machine.reports.load(key, value)
       case .operation:
         guard let id = key.number(), let operation = OperationRecord(RecordID(id), value) else {
           return false

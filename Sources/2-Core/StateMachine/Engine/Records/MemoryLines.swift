@@ -38,6 +38,7 @@ extension StateMachine {
     case .freeze:
       for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }
     case .job, .jobVersion, .jobCounts: return kind == .job ? jobLines : []
+    case .reports: return reports.memoryLines
     case .formerNames: return jobs.directory.renamed.latest.map { "renamed \($0)" }.sorted()
     case .queue:
       for slot in queues.sortedSlots() {

@@ -50,6 +50,8 @@ extension Refusal {
         record.value(), name: record.text(), has: record.number(), expected: record.number())
     case 37: self = .foreignJob(record.text())
     case 50: self = .jobHasLiveExecutions(job: record.text(), live: record.integer())
+    case 213: self = .jobWatched(record.text())
+    case 214: self = .jobNotWatched(record.text())
     case 51: self = .executionLive(record.id(), state: record.value())
     case 52: self = .executionEnded(record.id())
     case 66: self = .executionGone

@@ -69,6 +69,7 @@ extension Refusal {
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)
+    case .jobWatched, .jobNotWatched: (.failedPrecondition, .fieldInvalid)
     case .jobHasLiveExecutions: (.failedPrecondition, .jobHasLiveExecutions)
     case .executionLive: (.failedPrecondition, .executionLive)
     case .executionEnded: (.failedPrecondition, .executionTerminal)

@@ -54,6 +54,8 @@ extension Refusal {
       record.refusal(36, kind.rawValue, name, has, expected)
     case .foreignJob(let field): record.refusal(37, field)
     case .jobHasLiveExecutions(let job, let live): record.refusal(50, job, live)
+    case .jobWatched(let job): record.refusal(213, job)
+    case .jobNotWatched(let job): record.refusal(214, job)
     case .executionLive(let id, let state): record.refusal(51, id, state.rawValue)
     case .executionEnded(let id): record.refusal(52, id)
     case .executionGone: record.refusal(66)

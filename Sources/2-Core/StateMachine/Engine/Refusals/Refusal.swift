@@ -81,6 +81,9 @@ public enum Refusal: Error, Hashable, Sendable {
 
   // MARK: Resources in the wrong state
   case jobHasLiveExecutions(job: String, live: Int)
+  /// The cluster never starts a watched job.
+  case jobWatched(String)
+  case jobNotWatched(String)
   case executionLive(RecordID, state: ExecutionState)
   case executionEnded(RecordID)
   /// The execution was deleted, or never existed.

@@ -20,9 +20,9 @@ extension StateMachine {
     if consumer.definition.isPaused { return .paused }
     if heldSince != nil { return .held }
     if consumer.definition.job == .none { return nil }
-    guard let job = jobs.slot(of: consumer.definition.job), !jobs[job: job].isDeleting else {
-      return .jobMissing
-    }
+    guard let job = jobs.slot(of: consumer.definition.job), !jobs[job: job].isDeleting,
+      !isWatched(job: job)
+    else { return .jobMissing }
     if case .queueFull = checkCapacity(job) { return .queueFull }
     return nil
   }

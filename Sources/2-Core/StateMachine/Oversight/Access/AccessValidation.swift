@@ -76,7 +76,8 @@ enum AccessValidation {
     -> BindingRecord
   {
     guard Access.Role.grantable.contains(message.role),
-      version.follows(.syncing) || ![.syncer, .approver].contains(message.role)
+      version.follows(.syncing) || ![.syncer, .approver].contains(message.role),
+      version.follows(.watchedJobs) || message.role != .reporter
     else { throw .unknownValue("binding.role", value: message.role.rawValue) }
     var owner = version.follows(.syncing) ? message.owner : ""
     let team = version.follows(.teams) ? message.team : ""

@@ -108,6 +108,11 @@ extension StateMachine {
     // These need no audit event, because the attempt's record names the worker and the session.
     case .complete, .fail, .appendLogs, .reportProgress, .extendLease, .setCapabilities:
       return CommandScope([], subject: nil)
+    case .reportRun:
+      // A wrapper discards the reports of a job that is not found, but keeps those that are denied.
+      var item = item(job: try read(ReportRunRequest.self).job)
+      item.isLookedUp = false
+      return CommandScope([item], subject: nil)
     case .resumeHost: return .cluster(try read(ResumeHostRequest.self).host)
     case .drainHost:
       let request = try read(DrainHostRequest.self)

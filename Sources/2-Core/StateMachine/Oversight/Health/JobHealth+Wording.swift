@@ -7,7 +7,8 @@ extension JobHealth {
   /// Sets `message` and `nextStep` from the other fields. `flow` is the ID of the top-level execution,
   /// if the execution is a failed part of it.
   public mutating func addWording(job: String, flow: String? = nil) {
-    let (what, next) = sentences(job: job, flow: flow)
+    let usual = sentences(job: job, flow: flow)
+    let (what, next) = watched ? sentences(ofWatched: job, usual) : usual
     let because = cause.split(whereSeparator: \.isNewline).first.map { ": \($0)" } ?? ""
     message = what.isEmpty ? "" : what + because + (because.last == "." ? "" : ".")
     nextStep = next
@@ -80,6 +81,14 @@ extension JobHealth {
     case .runsSkipped: return sentencesForSkippedRuns(job: job)
     case .hostLeftOut: return sentencesForLeftOutHosts(job: job)
     case .workSkipped: return sentencesForSkippedWork(job: job)
+    case .runsTwice:
+      return (
+        "The job runs twice: the cluster starts it, and 'clusterctl watch' ran it\(onHost) at \(sinceText)",
+        """
+        Remove the job's line from the crontab. The alert ends after two runs without a report. To leave \
+        the job to cron instead, run 'clusterctl job update \(job) --watched'.
+        """
+      )
     case .workerLost:
       return (
         "\(run) was in progress\(onHost) when its worker stopped responding",
@@ -147,6 +156,36 @@ extension JobHealth {
         """
       )
     case .unspecified, .unrecognized: return ("", "")
+    }
+  }
+
+  /// The cluster cannot start, repeat or stop the runs of a watched job, so the advice leads to its host.
+  private func sentences(ofWatched job: String, _ usual: (what: String, next: String)) -> (
+    String, String
+  ) {
+    let checkCron = """
+      Check that the host is up, that cron is running with the job's line, and that the host's clock and \
+      time zone are right. Then run 'clusterctl watch \(job) --check' there, as the line's user.
+      """
+    switch reason {
+    case .lastRunFailed where detail == "EXPIRED":
+      let runs =
+        count > 1 ? "\(count) runs in a row were missed or have failed. The last" : "A scheduled"
+      return ("\(runs) run was not started by cron, or was not reported", checkCron)
+    case .lastRunFailed:
+      return (
+        usual.what, "Read the run's log with 'clusterctl logs \(execution)', and fix the cause."
+      )
+    case .runningTooLong:
+      return (
+        usual.what,
+        """
+        Check the command on its host. If it is gone, close the run with 'clusterctl execution cancel \
+        \(execution)'. If this duration is normal, raise the job's limit with --notify-longer-than.
+        """
+      )
+    case .runsSkipped, .noRecentSuccess, .successMissing: return (usual.what, checkCron)
+    default: return usual
     }
   }
 

@@ -24,12 +24,13 @@ struct JobProblem: Sendable {
   var subject = ""
   /// The top-level execution, if `execution` is a failed part of it.
   var flow: RecordID?
+  var isWatched = false
 
   var notifyTime: Instant { grace.map { begins + $0 } ?? .distantFuture }
 
   var state: JobHealth.State {
     switch reason {
-    case .lastRunFailed: .failing
+    case .lastRunFailed, .runsTwice: .failing
     case .runningTooLong, .runsSkipped, .workerLost, .stopFailed: .overdue
     case .noWorker, .waitingTooLong, .paused: .stuck
     case .noRecentSuccess, .successMissing, .stopped, .pauseImposed, .hostLeftOut, .workSkipped:
@@ -47,7 +48,7 @@ struct JobProblem: Sendable {
     case .runningTooLong: 2
     case .waitingTooLong: 3
     case .runsSkipped: execution == .none ? 6 : 4
-    case .lastRunFailed: 5
+    case .lastRunFailed, .runsTwice: 5
     case .stopped, .pauseImposed, .hostLeftOut, .workSkipped: 6
     case .noRecentSuccess, .successMissing: 7
     case .paused, .unspecified, .unrecognized: 8
@@ -58,6 +59,7 @@ struct JobProblem: Sendable {
     switch reason {
     case .lastRunFailed: detail == "EXPIRED" ? .didNotStart : .failed
     case .runningTooLong, .stopFailed: .ranTooLong
+    case .runsTwice: .failed
     case .workerLost: .workerLost
     case .noRecentSuccess, .stopped, .workSkipped: .noSuccess
     case .successMissing: detail == "NO_RUN" ? .didNotStart : .noSuccess
@@ -71,6 +73,7 @@ struct JobProblem: Sendable {
     JobHealth(
       state: state, reason: reason, sinceTime: since,
       execution: execution == .none ? "" : execution.text, host: host, count: count, limit: limit,
-      usualDuration: usualDuration, detail: detail, step: step, subject: subject)
+      usualDuration: usualDuration, detail: detail, step: step, subject: subject, watched: isWatched
+    )
   }
 }

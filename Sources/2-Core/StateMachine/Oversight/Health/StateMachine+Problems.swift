@@ -24,7 +24,9 @@ extension StateMachine {
     if jobs[job: job].live > 0 {
       found += problemsOfRuns(of: job, &reader) + problemsOfWaits(of: job, &reader)
     }
+    found += problemsOfDuplicates(of: job)
     if version.follows(.watchdog) { addVerdict(of: job, at: reader.now, to: &found) }
+    if isWatched(job: job) { for index in found.indices { found[index].isWatched = true } }
     guard found.count > 1 else { return found }
     found.sort { ($0.rank, $0.begins, $0.execution) < ($1.rank, $1.begins, $1.execution) }
     var seen: [JobHealth.Reason] = []

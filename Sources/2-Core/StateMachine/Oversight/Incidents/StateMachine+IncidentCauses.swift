@@ -16,7 +16,7 @@ extension JobProblem {
   /// their work explain a missing success, but not a missing start.
   func explains(_ symptom: JobProblem) -> Bool {
     switch reason {
-    case .paused: false
+    case .paused, .runsTwice: false
     case .lastRunFailed, .hostLeftOut, .workSkipped: symptom.kind == .noSuccess
     default: !isSymptom || kind != .noSuccess && symptom.kind == .noSuccess
     }

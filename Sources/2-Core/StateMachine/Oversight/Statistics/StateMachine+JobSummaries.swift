@@ -144,7 +144,7 @@ extension StateMachine {
       waiting: UInt64(clamping: waitingCount(state)),
       usualDuration: job.usualDuration, lastRunTime: job.lastRunTime, nextRunTime: job.nextRunTime,
       nextRunSkipped: job.nextRunSkipped, scheduleCount: UInt32(clamping: state.schedules.count),
-      atBoot: job.atBoot)
+      atBoot: job.atBoot, watched: job.watched)
     summary.health = Rendering.health(self, of: key.slot, key.problems.first, visibility)
     if let stuck = key.problems.first(where: { $0.state == .stuck }),
       let slot = executions.slot(of: stuck.execution),

@@ -90,7 +90,7 @@ extension StateMachine {
   func lastSettlement(of job: Int32, schedule index: Int? = nil) -> Instant {
     let ended = max(
       jobs[job: job].counts.statistics.lastCompletion,
-      jobs[job: job].counts.statistics.lastFailure.time)
+      jobs[job: job].counts.statistics.lastFailure.time, reports[jobs[job: job].id].settled)
     guard let index, jobs[job: job].schedules.count > 1 else { return ended }
     let triggered = notificationState.watchdog[jobs[job: job].id].triggered
     return min(ended, max(lastActivity(ofSchedule: index), triggered))

@@ -55,6 +55,7 @@ extension Rendering {
     live.options.fill(&execution)
     execution.attempt = UInt32(live.attempt)
     execution.cancelling = live.cancelling != nil
+    execution.watched = live.isWatched
     execution.cancelReason = live.cancelNote ?? ""
     execution.createTime = live.created
     // The scheduled time of a backfilled run is stored only in its creation record.
@@ -111,6 +112,8 @@ extension Rendering {
     if !creation.trace.isEmpty { execution.trace = TraceContext(traceparent: creation.trace) }
     let cause = creation.firstCause
     if cause.isScheduled { execution.due = due(cause) }
+    execution.watched = creation.origin == .watched
+    if execution.watched, cause.isScheduled { execution.origin = .schedule }
   }
 
   static func due(_ cause: ExecutionCause) -> DueTime {
@@ -142,6 +145,8 @@ extension Rendering {
     if let end = ended.flow?.value { fill(&execution, end, ended) }
     guard ended.last.number > 0 else { return }
     execution.startTime = ended.last.started
+    // The report of a watched run, which has no lease, may arrive long after its end.
+    if ended.last.token == .none { execution.endTime = ended.last.ended }
     execution.duration = ended.last.ended - ended.last.started
     execution.worker = ended.last.worker
     execution.workerHost = ended.last.details.host
@@ -221,7 +226,7 @@ extension Rendering {
 
   static func origin(_ origin: ExecutionOrigin) -> Execution.Origin {
     switch origin {
-    case .enqueue: .call
+    case .enqueue, .watched: .call
     case .manual, .trigger: .manual
     case .schedule: .schedule
     case .listener: .event

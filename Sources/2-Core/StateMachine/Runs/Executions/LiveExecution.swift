@@ -139,7 +139,8 @@ struct LiveExecution: Sendable, Hashable {
     set { change(isSet: newValue != nil) { $0.reboot = newValue.map(Boxed.init) } }
   }
 
-  /// The added host on which the attempt runs. It is empty for an attempt on its worker's own host.
+  /// The added host on which the attempt runs, or the host of a watched run. It is empty for an attempt
+  /// on its worker's own host.
   var addedHost: String {
     get { rare?.value.addedHost ?? "" }
     set { change(isSet: !newValue.isEmpty) { $0.addedHost = newValue } }

@@ -13,6 +13,7 @@ public enum ExecutionOrigin: UInt8, Hashable, Sendable, CaseIterable {
   case backfill = 8
   case boot = 9
   case child = 12
+  case watched = 18
 }
 
 /// The part of an execution that is written once, when the execution is created.

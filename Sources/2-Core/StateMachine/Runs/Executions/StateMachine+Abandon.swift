@@ -11,6 +11,7 @@ extension StateMachine {
     let id = try id(request.execution, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, request.execution) }
     let before = executions[slot]
+    if before.isWatched { throw .jobWatched(jobs[job: before.job].name) }
     guard before.phase == .running else { throw .host(HostRefusal(.notRunning, id.text)) }
     guard request.attempt == 0 || request.attempt == UInt32(before.attempt) else {
       throw .host(HostRefusal(.otherAttempt, id.text, number: UInt64(before.attempt)))

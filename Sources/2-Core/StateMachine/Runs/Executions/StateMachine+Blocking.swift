@@ -13,6 +13,8 @@ struct Blocks: OptionSet, Hashable, Sendable {
   static let predecessor = Blocks(rawValue: 8)
   /// The earlier runs of the schedule whose run this execution repeats.
   static let overlap = Blocks(rawValue: 64)
+  /// The report that a watched job's run has started. No worker ever gets such an execution.
+  static let report = Blocks(rawValue: 128)
 }
 
 /// Changes to waiting executions.

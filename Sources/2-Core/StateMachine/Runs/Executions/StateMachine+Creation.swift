@@ -57,6 +57,7 @@ extension StateMachine {
 
   /// Returns the reason why executions of `job` cannot be created, or nil if they can.
   func checkCapacity(_ job: Int32, queue: Int32? = nil, count: Int = 1) -> Refusal? {
+    if job >= 0, isWatched(job: job) { return .jobWatched(jobs[job: job].name) }
     let slot = queue ?? jobs[version: jobs[job: job].current].queue
     let depth = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
     let waiting = queues[slot].waiting + uncreatedExecutions(in: slot)
@@ -84,7 +85,9 @@ extension StateMachine {
     let requested = new.version ?? jobs[job: new.job].current
     if case .some = jobs[version: requested].parameters { addDefaults(to: &new) }
     let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
-    if access.isOn, tracksAllRequesters { collectRequesters(of: &new) }
+    // A job's limits and rules have no hold on a run that something else starts.
+    let isRuled = new.origin != .watched
+    if access.isOn, isRuled, tracksAllRequesters { collectRequesters(of: &new) }
     let isFlow =
       if case .some = jobs[version: requested].definition.policy.flow { true } else { false }
     if hasOptions || isFlow || new.version != nil { enterFlows(&new, id, &output) }
@@ -103,7 +106,7 @@ extension StateMachine {
     live.notBefore = max(new.notBefore ?? time, time)
     live.startBy = new.startBy
     let startWithin = jobs[version: current].definition.startWithin
-    if new.startBy == .epoch, startWithin > .zero,
+    if new.startBy == .epoch, startWithin > .zero, isRuled,
       !(version.follows(.startDeadlineEndsAtStart) && new.options.isOwnPart)
     {
       live.startBy = live.due + startWithin
@@ -119,11 +122,11 @@ extension StateMachine {
     {
       (live.carriedTime, live.isOfBackfill) = (carried, new.ownBackfill != .none)
     }
-    if jobs[job: new.job].limits != nil {
+    if isRuled, jobs[job: new.job].limits != nil {
       let (own, payload) = (new.options.limits, new.payload)
       new.options.limits = limitOptions(own, job: jobSlot, payload: payload)
     }
-    if !new.options.isEmpty || jobs[version: current].definition.policy.attempts != nil {
+    if isRuled, !new.options.isEmpty || jobs[version: current].definition.policy.attempts != nil {
       if new.options.deduplication != nil { new.options.deduplication = nil }
       setTimeLimits(of: &live, &new)
     }
@@ -132,7 +135,7 @@ extension StateMachine {
     live.blocks = new.blocks
     // A requeue that keeps an old definition must not evade rules that were added since.
     let ruling = new.origin == .requeue ? jobs[job: new.job].current : current
-    if case .some = jobs[version: ruling].definition.policy.requests {
+    if isRuled, case .some = jobs[version: ruling].definition.policy.requests {
       applyRequestRules(of: ruling, to: &live, &new, &output)
     }
     if new.origin == .requeue { askForApprovalOfGates(&live, new, &output) }

@@ -51,7 +51,9 @@ extension StateMachine {
       ended.result = result
     }
     if !flows.isEmpty { leaveFlowsByRules(before, &ended, result: result, &output) }
-    if state == .failed || state == .timeout, !before.options.isChild, !isOneOff(job: before.job) {
+    if state == .failed || state == .timeout, !before.options.isChild, !isOneOff(job: before.job),
+      !before.isWatched
+    {
       ended.isDeadLetter = addDeadLetter(before, job: job, &output)
     }
     if before.isOfBackfill { noteBackfilled(before, state, &output) }
@@ -170,10 +172,12 @@ extension StateMachine {
   /// Cancels a live execution: immediately if it is waiting, or through its worker if it is
   /// running.
   mutating func cancel(_ slot: Int32, _ reason: CancelReason, _ output: inout ApplyOutput) {
-    if executions[slot].phase == .running {
-      requestEnd(slot, reason, &output)
-    } else {
+    if executions[slot].phase != .running {
       finish(slot, .cancelled, &output)
+    } else if executions[slot].isWatched {
+      finish(slot, .cancelled, last: record(of: slot, .cancelled), &output)
+    } else {
+      requestEnd(slot, reason, &output)
     }
   }
 

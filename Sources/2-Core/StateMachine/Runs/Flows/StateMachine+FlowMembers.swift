@@ -41,7 +41,8 @@ extension StateMachine {
       return fail(
         StepProblem(member.reason.isEmpty ? FlowReason.notAList : member.reason, [member.error]))
     }
-    guard case (var new, let queue)? = plan(member, index, source, parent) else {
+    guard case (var new, let queue)? = plan(member, index, source, parent), !isWatched(job: new.job)
+    else {
       return fail(StepProblem(FlowReason.jobUnavailable))
     }
     guard link(&new, as: member, index, of: id, source, &output) else { return nil }

@@ -60,6 +60,7 @@ extension StateMachine {
     else {
       throw .notFound(.schedule, name: spec.subject)
     }
+    try checkNotWatched(job: schedules[index].job)
   }
 
   mutating func cancelOperation(

@@ -80,6 +80,7 @@ extension Execution {
 
   /// A phrase that says what started the execution.
   var source: HTML {
+    if watched { return "Watched: started outside the cluster" }
     // A rerun keeps the scheduled time of the run that it repeats.
     if let due, !due.schedule.isEmpty, origin != .requeue {
       return "Started by schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))"

@@ -36,6 +36,7 @@ struct FlowSections {
     guard execution.parent.isEmpty else {
       return context.button("View parent", .execution(execution.parent), for: .viewer)
     }
+    if execution.watched { return "" }
     if execution.isOneOff { return OneOffForm.againButton(execution, context) }
     return context.over(execution).button(
       members.unfinished.isEmpty ? "Run again…" : "Run failed parts again…",

@@ -27,6 +27,9 @@ extension JobHealth {
   /// The next step in terms of the console's links and buttons. The node's own text names commands.
   private var advice: String {
     switch reason {
+    case .lastRunFailed where watched && detail != "EXPIRED":
+      "Open the execution, and fix the cause."
+    case _ where watched && !isStop: nextStep
     case .lastRunFailed where !subject.isEmpty: "Fix the cause, and then resume the schedule."
     case .lastRunFailed: "Open the execution, fix the cause, and run the job again."
     case .runningTooLong:
@@ -62,7 +65,7 @@ extension JobHealth {
     if isStop { return resumeButton(job, context) }
     let rights = job.rights(context)
     guard let execution, !execution.state.hasEnded else {
-      return job.disabled ? "" : rights.button("Run…", job.link / "run")
+      return job.runButton(rights)
     }
     // A cancellation would have to wait for the unresponsive worker or the failing launcher.
     if reason == .workerLost || reason == .stopFailed {
@@ -87,6 +90,12 @@ extension JobHealth {
     case "FROZEN": context.overCluster.button("Unfreeze…", Link.freezes / subject / "unfreeze")
     default: rights.post("Resume schedule", schedule / "resume")
     }
+  }
+}
+
+extension JobSummary {
+  func runButton(_ rights: RequestContext) -> HTML {
+    disabled || watched ? "" : rights.button("Run…", link / "run")
   }
 }
 

@@ -35,9 +35,9 @@ enum JobPages {
     // A team's operators could otherwise evade an approval rule by creating the job again.
     let remover: Access.Role = job.approval == nil ? rights.managerRole : .admin
     let actions = [
-      job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
+      job.isEnabled && !job.watched ? rights.button("Run…", job.link / "run", isMain: true) : "",
       rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
-      rights.button("Rename…", job.link / "rename"),
+      job.watched ? "" : rights.button("Rename…", job.link / "rename"),
       rights.button("Versions", job.link / "versions", for: .viewer),
       rights.button("Export", job.link / "export", for: .viewer),
       IncidentPages.silenceButton(job: job.name, rights),
@@ -46,7 +46,9 @@ enum JobPages {
     ]
     let hasTrigger = summary.scheduleCount > 0 || !summary.events.isEmpty || summary.atBoot
     let about = HTML.line(
-      .excerpt(job.description, bytes: 4_000), hasTrigger ? "Runs \(summary.triggers)" : nil)
+      .excerpt(job.description, bytes: 4_000), hasTrigger ? "Runs \(summary.triggers)" : nil,
+      job.watched
+        ? "\(Badge.html(state: "WATCHED")) Cron or another scheduler starts this job" : nil)
     return Page(
       job.name,
       [

@@ -84,9 +84,7 @@ enum JobsPage {
           RunBars.html(job.runs), .duration(job.usualDuration),
           .time(isOfFailing ? job.failingSince : job.lastRunTime),
           .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
-          job.disabled
-            ? rights.formButton("Enable…", job.link / "enable")
-            : rights.button("Run…", job.link / "run"),
+          job.disabled ? rights.formButton("Enable…", job.link / "enable") : job.runButton(rights),
         ], canTick: rights.may(.operator))
     }
     return table
@@ -96,6 +94,7 @@ enum JobsPage {
   /// or else its description.
   private static func title(_ job: JobSummary, _ context: RequestContext) async throws -> HTML {
     var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
+    if job.watched { parts.append(Badge.html(state: "WATCHED")) }
     if let slowdown = job.slowdown {
       parts.append(Badge.html("Slower", .warning))
       about = slowdown

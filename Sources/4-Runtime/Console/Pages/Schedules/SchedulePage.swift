@@ -42,14 +42,14 @@ enum SchedulePage {
         decision.key,
         [
           time(decision.time), decision.badge, decision.story,
-          decision.action,
+          job?.watched == true ? "" : decision.action,
         ])
     }
     let actions = [
-      context.button("Run now…", schedule.link / "trigger"),
+      job?.watched == true ? "" : context.button("Run now…", schedule.link / "trigger"),
       schedule.pause == nil ? SchedulesPage.pauseButton(schedule, context) : "",
       context.button("Edit…", schedule.link / "edit"),
-      context.button("Backfill…", schedule.link / "backfill"),
+      job?.watched == true ? "" : context.button("Backfill…", schedule.link / "backfill"),
       context.button("Delete…", schedule.link / "delete"),
     ]
     let runs = Link.executions(

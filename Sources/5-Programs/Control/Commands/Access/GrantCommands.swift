@@ -18,7 +18,7 @@ struct AccessGrant: ClusterCommand {
 
       A runner may run its jobs, and see and cancel its own runs. The role backup may only take backups. \
       An approver may view jobs, and approve or reject their runs. A syncer may view jobs, and apply \
-      and prune those of its --owner.
+      and prune those of its --owner. A reporter may only report the runs of watched jobs.
 
       For single sign-on, grant the role to group:ISSUER/GROUP or user:ISSUER/SUBJECT. No token is \
       created for them.
@@ -37,7 +37,8 @@ struct AccessGrant: ClusterCommand {
     String
   @Argument(
     help:
-      "The role: viewer, runner, approver, syncer, operator, publisher, worker, backup or admin.")
+      "The role: viewer, reporter, runner, approver, syncer, operator, publisher, worker, backup or admin."
+  )
   var role: String
   @Option(help: ArgumentHelp("The owner whose jobs a syncer may apply.", valueName: "name"))
   var owner = ""
@@ -144,7 +145,8 @@ struct AccessGrant: ClusterCommand {
     guard let role = Access.Role.grantable.first(where: { $0.name == role.lowercased() }) else {
       throw Problem(
         "unknown role '\(role)'",
-        hint: "use viewer, runner, approver, syncer, operator, publisher, worker, backup or admin",
+        hint:
+          "use viewer, reporter, runner, approver, syncer, operator, publisher, worker, backup or admin",
         status: .usage
       )
     }

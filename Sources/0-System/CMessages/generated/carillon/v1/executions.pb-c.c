@@ -555,7 +555,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[80] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[81] =
 {
   {
     "id",
@@ -1517,6 +1517,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "watched",
+    146,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, watched),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1596,11 +1608,12 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   19,   /* field[19] = version */
   13,   /* field[13] = waiting */
   59,   /* field[59] = warnings */
+  80,   /* field[80] = watched */
   25,   /* field[25] = worker */
   67,   /* field[67] = worker_host */
   68,   /* field[68] = worker_lost_time */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[7 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[8 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
@@ -1609,7 +1622,8 @@ static const ProtobufCIntRange carillon__v1__execution__number_ranges[7 + 1] =
   { 89, 73 },
   { 100, 74 },
   { 140, 79 },
-  { 0, 80 }
+  { 146, 80 },
+  { 0, 81 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1619,10 +1633,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  80,
+  81,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  7,  carillon__v1__execution__number_ranges,
+  8,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -1825,7 +1839,7 @@ const ProtobufCMessageDescriptor carillon__v1__failed_part__descriptor =
   (ProtobufCMessageInit) carillon__v1__failed_part__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[19] =
+static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[20] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED", 0 },
   { "NOT_BEFORE", "CARILLON__V1__WAITING__REASON__NOT_BEFORE", 1 },
@@ -1846,11 +1860,12 @@ static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_nu
   { "QUEUE_LIMIT", "CARILLON__V1__WAITING__REASON__QUEUE_LIMIT", 16 },
   { "PREDECESSOR", "CARILLON__V1__WAITING__REASON__PREDECESSOR", 17 },
   { "CHILDREN", "CARILLON__V1__WAITING__REASON__CHILDREN", 20 },
+  { "REPORT", "CARILLON__V1__WAITING__REASON__REPORT", 26 },
 };
 static const ProtobufCIntRange carillon__v1__waiting__reason__value_ranges[] = {
-{0, 0},{20, 18},{0, 19}
+{0, 0},{20, 18},{26, 19},{0, 20}
 };
-static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[19] =
+static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[20] =
 {
   { "APPROVAL", 3 },
   { "BEHIND", 14 },
@@ -1870,6 +1885,7 @@ static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_
   { "QUEUE_PAUSED", 4 },
   { "RATE", 9 },
   { "REASON_UNSPECIFIED", 0 },
+  { "REPORT", 19 },
   { "WINDOW", 10 },
 };
 const ProtobufCEnumDescriptor carillon__v1__waiting__reason__descriptor =
@@ -1879,11 +1895,11 @@ const ProtobufCEnumDescriptor carillon__v1__waiting__reason__descriptor =
   "Reason",
   "Carillon__V1__Waiting__Reason",
   "carillon.v1",
-  19,
+  20,
   carillon__v1__waiting__reason__enum_values_by_number,
-  19,
+  20,
   carillon__v1__waiting__reason__enum_values_by_name,
-  2,
+  3,
   carillon__v1__waiting__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

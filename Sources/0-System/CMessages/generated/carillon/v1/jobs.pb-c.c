@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[86] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[87] =
 {
   {
     "name",
@@ -1440,6 +1440,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[86] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "watched",
+    100,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, watched),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1525,16 +1537,18 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   54,   /* field[54] = wait_for_background */
   65,   /* field[65] = warning_details */
   46,   /* field[46] = warnings */
+  86,   /* field[86] = watched */
   70,   /* field[70] = workspace */
   57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
 {
   { 1, 0 },
   { 72, 67 },
   { 80, 71 },
-  { 0, 86 }
+  { 100, 86 },
+  { 0, 87 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1544,10 +1558,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  86,
+  87,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  3,  carillon__v1__job__number_ranges,
+  4,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -3274,7 +3288,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__run__descriptor =
   (ProtobufCMessageInit) carillon__v1__job_summary__run__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[24] =
+static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[25] =
 {
   {
     "name",
@@ -3564,6 +3578,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "watched",
+    30,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, watched),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   21,   /* field[21] = at_boot */
@@ -3590,11 +3616,13 @@ static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   13,   /* field[13] = stuck */
   14,   /* field[14] = usual_duration */
   12,   /* field[12] = waiting */
+  24,   /* field[24] = watched */
 };
-static const ProtobufCIntRange carillon__v1__job_summary__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__job_summary__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 24 }
+  { 30, 24 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
 {
@@ -3604,10 +3632,10 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
   "Carillon__V1__JobSummary",
   "carillon.v1",
   sizeof(Carillon__V1__JobSummary),
-  24,
+  25,
   carillon__v1__job_summary__field_descriptors,
   carillon__v1__job_summary__field_indices_by_name,
-  1,  carillon__v1__job_summary__number_ranges,
+  2,  carillon__v1__job_summary__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_summary__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -13,7 +13,7 @@ void   carillon__v1__access__init
   static const Carillon__V1__Access init_value = CARILLON__V1__ACCESS__INIT;
   *message = init_value;
 }
-static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_number[11] =
+static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_number[12] =
 {
   { "ROLE_UNSPECIFIED", "CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED", 0 },
   { "VIEWER", "CARILLON__V1__ACCESS__ROLE__VIEWER", 1 },
@@ -26,11 +26,12 @@ static const ProtobufCEnumValue carillon__v1__access__role__enum_values_by_numbe
   { "BACKUP", "CARILLON__V1__ACCESS__ROLE__BACKUP", 8 },
   { "SYNCER", "CARILLON__V1__ACCESS__ROLE__SYNCER", 9 },
   { "APPROVER", "CARILLON__V1__ACCESS__ROLE__APPROVER", 10 },
+  { "REPORTER", "CARILLON__V1__ACCESS__ROLE__REPORTER", 16 },
 };
 static const ProtobufCIntRange carillon__v1__access__role__value_ranges[] = {
-{0, 0},{0, 11}
+{0, 0},{16, 11},{0, 12}
 };
-static const ProtobufCEnumValueIndex carillon__v1__access__role__enum_values_by_name[11] =
+static const ProtobufCEnumValueIndex carillon__v1__access__role__enum_values_by_name[12] =
 {
   { "ADMIN", 5 },
   { "ANYONE", 6 },
@@ -38,6 +39,7 @@ static const ProtobufCEnumValueIndex carillon__v1__access__role__enum_values_by_
   { "BACKUP", 8 },
   { "OPERATOR", 2 },
   { "PUBLISHER", 3 },
+  { "REPORTER", 11 },
   { "ROLE_UNSPECIFIED", 0 },
   { "RUNNER", 7 },
   { "SYNCER", 9 },
@@ -51,11 +53,11 @@ const ProtobufCEnumDescriptor carillon__v1__access__role__descriptor =
   "Role",
   "Carillon__V1__Access__Role",
   "carillon.v1",
-  11,
+  12,
   carillon__v1__access__role__enum_values_by_number,
-  11,
+  12,
   carillon__v1__access__role__enum_values_by_name,
-  1,
+  2,
   carillon__v1__access__role__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };

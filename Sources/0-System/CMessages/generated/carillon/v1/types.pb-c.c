@@ -2207,7 +2207,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__state__descriptor =
   carillon__v1__job_health__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[15] =
+static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[16] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED", 0 },
   { "LAST_RUN_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED", 1 },
@@ -2224,11 +2224,12 @@ static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by
   { "PAUSE_IMPOSED", "CARILLON__V1__JOB_HEALTH__REASON__PAUSE_IMPOSED", 12 },
   { "HOST_LEFT_OUT", "CARILLON__V1__JOB_HEALTH__REASON__HOST_LEFT_OUT", 20 },
   { "WORK_SKIPPED", "CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED", 21 },
+  { "RUNS_TWICE", "CARILLON__V1__JOB_HEALTH__REASON__RUNS_TWICE", 27 },
 };
 static const ProtobufCIntRange carillon__v1__job_health__reason__value_ranges[] = {
-{0, 0},{20, 13},{0, 15}
+{0, 0},{20, 13},{27, 15},{0, 16}
 };
-static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[15] =
+static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[16] =
 {
   { "HOST_LEFT_OUT", 13 },
   { "LAST_RUN_FAILED", 1 },
@@ -2239,6 +2240,7 @@ static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_valu
   { "REASON_UNSPECIFIED", 0 },
   { "RUNNING_TOO_LONG", 2 },
   { "RUNS_SKIPPED", 3 },
+  { "RUNS_TWICE", 15 },
   { "STOPPED", 11 },
   { "STOP_FAILED", 9 },
   { "SUCCESS_MISSING", 10 },
@@ -2253,15 +2255,15 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   "Reason",
   "Carillon__V1__JobHealth__Reason",
   "carillon.v1",
-  15,
+  16,
   carillon__v1__job_health__reason__enum_values_by_number,
-  15,
+  16,
   carillon__v1__job_health__reason__enum_values_by_name,
-  2,
+  3,
   carillon__v1__job_health__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[14] =
+static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[15] =
 {
   {
     "state",
@@ -2431,6 +2433,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "watched",
+    26,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, watched),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   12,   /* field[12] = cause */
@@ -2447,12 +2461,14 @@ static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   11,   /* field[11] = step */
   13,   /* field[13] = subject */
   9,   /* field[9] = usual_duration */
+  14,   /* field[14] = watched */
 };
-static const ProtobufCIntRange carillon__v1__job_health__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__job_health__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 20, 13 },
-  { 0, 14 }
+  { 26, 14 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
 {
@@ -2462,10 +2478,10 @@ const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
   "Carillon__V1__JobHealth",
   "carillon.v1",
   sizeof(Carillon__V1__JobHealth),
-  14,
+  15,
   carillon__v1__job_health__field_descriptors,
   carillon__v1__job_health__field_indices_by_name,
-  2,  carillon__v1__job_health__number_ranges,
+  3,  carillon__v1__job_health__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job_health__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -391,6 +391,18 @@ void   carillon__v1__inherited_values__init
   static const Carillon__V1__InheritedValues init_value = CARILLON__V1__INHERITED_VALUES__INIT;
   *message = init_value;
 }
+void   carillon__v1__report_run_request__init
+                     (Carillon__V1__ReportRunRequest         *message)
+{
+  static const Carillon__V1__ReportRunRequest init_value = CARILLON__V1__REPORT_RUN_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__report_run_response__init
+                     (Carillon__V1__ReportRunResponse         *message)
+{
+  static const Carillon__V1__ReportRunResponse init_value = CARILLON__V1__REPORT_RUN_RESPONSE__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__held_lease__field_descriptors[3] =
 {
   {
@@ -6592,5 +6604,224 @@ const ProtobufCMessageDescriptor carillon__v1__inherited_values__descriptor =
   carillon__v1__inherited_values__field_indices_by_name,
   1,  carillon__v1__inherited_values__number_ranges,
   (ProtobufCMessageInit) carillon__v1__inherited_values__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__report_run_request__field_descriptors[12] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "run_id",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, run_id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "duration",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "exit_code",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, exit_code),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "signal",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, signal),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lost",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, lost),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "error",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, error),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "log",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, log),
+    &carillon__v1__log_chunk__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "no_output",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, no_output),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__report_run_request__field_indices_by_name[] = {
+  4,   /* field[4] = duration */
+  8,   /* field[8] = error */
+  5,   /* field[5] = exit_code */
+  2,   /* field[2] = host */
+  0,   /* field[0] = job */
+  9,   /* field[9] = log */
+  7,   /* field[7] = lost */
+  10,   /* field[10] = no_output */
+  1,   /* field[1] = run_id */
+  6,   /* field[6] = signal */
+  3,   /* field[3] = start_time */
+  11,   /* field[11] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__report_run_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 12 }
+};
+const ProtobufCMessageDescriptor carillon__v1__report_run_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReportRunRequest",
+  "ReportRunRequest",
+  "Carillon__V1__ReportRunRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReportRunRequest),
+  12,
+  carillon__v1__report_run_request__field_descriptors,
+  carillon__v1__report_run_request__field_indices_by_name,
+  1,  carillon__v1__report_run_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__report_run_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__report_run_response__field_descriptors[1] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunResponse, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__report_run_response__field_indices_by_name[] = {
+  0,   /* field[0] = execution */
+};
+static const ProtobufCIntRange carillon__v1__report_run_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__report_run_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReportRunResponse",
+  "ReportRunResponse",
+  "Carillon__V1__ReportRunResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReportRunResponse),
+  1,
+  carillon__v1__report_run_response__field_descriptors,
+  carillon__v1__report_run_response__field_indices_by_name,
+  1,  carillon__v1__report_run_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__report_run_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -182,7 +182,8 @@ typedef enum _Carillon__V1__JobHealth__Reason {
   CARILLON__V1__JOB_HEALTH__REASON__STOPPED = 11,
   CARILLON__V1__JOB_HEALTH__REASON__PAUSE_IMPOSED = 12,
   CARILLON__V1__JOB_HEALTH__REASON__HOST_LEFT_OUT = 20,
-  CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED = 21
+  CARILLON__V1__JOB_HEALTH__REASON__WORK_SKIPPED = 21,
+  CARILLON__V1__JOB_HEALTH__REASON__RUNS_TWICE = 27
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_HEALTH__REASON)
 } Carillon__V1__JobHealth__Reason;
 typedef enum _Carillon__V1__LogPolicy__Overflow {
@@ -532,10 +533,11 @@ struct  Carillon__V1__JobHealth
   ProtobufCBinaryData step;
   ProtobufCBinaryData cause;
   ProtobufCBinaryData subject;
+  protobuf_c_boolean watched;
 };
 #define CARILLON__V1__JOB_HEALTH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_health__descriptor) \
-    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__LogPolicy

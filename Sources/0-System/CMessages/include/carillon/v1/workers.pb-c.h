@@ -85,6 +85,8 @@ typedef struct Carillon__V1__ListWorkersResponse Carillon__V1__ListWorkersRespon
 typedef struct Carillon__V1__GetWorkerRequest Carillon__V1__GetWorkerRequest;
 typedef struct Carillon__V1__DrainWorkerRequest Carillon__V1__DrainWorkerRequest;
 typedef struct Carillon__V1__InheritedValues Carillon__V1__InheritedValues;
+typedef struct Carillon__V1__ReportRunRequest Carillon__V1__ReportRunRequest;
+typedef struct Carillon__V1__ReportRunResponse Carillon__V1__ReportRunResponse;
 
 
 /* --- enums --- */
@@ -1145,6 +1147,37 @@ struct  Carillon__V1__InheritedValues
     , {0,NULL}, {0,NULL} }
 
 
+struct  Carillon__V1__ReportRunRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData run_id;
+  ProtobufCBinaryData host;
+  Google__Protobuf__Timestamp *start_time;
+  Google__Protobuf__Duration *duration;
+  int32_t exit_code;
+  uint32_t signal;
+  protobuf_c_boolean lost;
+  ProtobufCBinaryData error;
+  Carillon__V1__LogChunk *log;
+  protobuf_c_boolean no_output;
+  protobuf_c_boolean validate_only;
+};
+#define CARILLON__V1__REPORT_RUN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__report_run_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, 0, {0,NULL}, NULL, 0, 0 }
+
+
+struct  Carillon__V1__ReportRunResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+};
+#define CARILLON__V1__REPORT_RUN_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__report_run_response__descriptor) \
+    , {0,NULL} }
+
+
 /* Carillon__V1__HeldLease methods */
 void   carillon__v1__held_lease__init
                      (Carillon__V1__HeldLease         *message);
@@ -1337,6 +1370,12 @@ void   carillon__v1__drain_worker_request__init
 /* Carillon__V1__InheritedValues methods */
 void   carillon__v1__inherited_values__init
                      (Carillon__V1__InheritedValues         *message);
+/* Carillon__V1__ReportRunRequest methods */
+void   carillon__v1__report_run_request__init
+                     (Carillon__V1__ReportRunRequest         *message);
+/* Carillon__V1__ReportRunResponse methods */
+void   carillon__v1__report_run_response__init
+                     (Carillon__V1__ReportRunResponse         *message);
 /* --- per-message closures --- */
 
 typedef void (*Carillon__V1__HeldLease_Closure)
@@ -1531,6 +1570,12 @@ typedef void (*Carillon__V1__DrainWorkerRequest_Closure)
 typedef void (*Carillon__V1__InheritedValues_Closure)
                  (const Carillon__V1__InheritedValues *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ReportRunRequest_Closure)
+                 (const Carillon__V1__ReportRunRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ReportRunResponse_Closure)
+                 (const Carillon__V1__ReportRunResponse *message,
+                  void *closure_data);
 
 /* --- services --- */
 
@@ -1605,6 +1650,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_workers_response__des
 extern const ProtobufCMessageDescriptor carillon__v1__get_worker_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__drain_worker_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__inherited_values__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__report_run_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__report_run_response__descriptor;
 
 PROTOBUF_C__END_DECLS
 
