@@ -8,6 +8,7 @@ import Units
 /// The hourly job `a` is watched, with the real scheduler and watchdog and an idle worker. Each test
 /// begins ten minutes before the first scheduled time, `one`.
 @Suite struct WatchedJobTests {
+  private static let log = LogLines(lines: [LogLine(text: "output")]).encoded()
   private var inbox = Inbox()
   private var (scheduler, watchdog) = (Scheduler(), Watchdog())
   private let one: Instant
@@ -72,7 +73,7 @@ import Units
     report(0, seconds: nil)
     #expect(runs.map(\.workerHost) == ["db1"] && states == [.running])
     #expect(try pass(to: 30) == [])
-    report(0, seconds: 1_500) { $0.log = LogChunk(data: [10, 0], uncompressedBytes: 7) }
+    report(0, seconds: 1_500) { $0.log = Self.log }
     let run = try #require(runs.first)
     #expect(states == [.completed] && run.watched && run.origin == .schedule && run.logBytes == 7)
     #expect(run.due?.dueTime == one && run.duration == .seconds(1_500) && run.workerHost == "db1")
@@ -97,7 +98,7 @@ import Units
     node.edit("a", "notify") { $0.notify = NotifyPolicy(to: [SingleNode.ops], on: [.output]) }
     try pass(to: 1)
     report(0) {
-      ($0.log, $0.noOutput) = (LogChunk(data: [10, 0], uncompressedBytes: 7), !hasOutput)
+      ($0.log, $0.noOutput) = (Self.log, !hasOutput)
     }
     #expect(try pass(to: 10) == (hasOutput ? [.output] : []))
   }

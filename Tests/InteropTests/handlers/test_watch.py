@@ -8,6 +8,7 @@ import signal
 import subprocess
 import time
 from datetime import datetime
+from urllib.request import urlopen
 
 import real_cron
 from modules import NodeCase, write
@@ -99,8 +100,28 @@ class WrapperTests(WatchCase):
         out, _, status = self.watch("seq", "2000000")
         self.assertEqual((out.count(b"\n"), status), (2_000_000, 0))
         (run,) = self.ended_runs("a", 1)
-        lines = self.ctl("logs", run["id"]).stdout.split()
+        lines = [line.split()[-1] for line in self.ctl("logs", run["id"]).stdout.splitlines()]
         self.assertTrue({"1", "2000000"} <= set(lines) and len(lines) < 6_000, len(lines))
+
+    def test_program_reports_over_rest_and_a_small_log_keeps_its_end(self):
+        self.ctl("job", "update", "a", "--log-size", "1KiB")
+        text = "first\n" + "line\n" * 500 + "last card-77\n"
+        report = {"runId": "1", "startTime": "2020-01-01T00:00:00Z", "duration": "2s", "logText": text}
+        execution = self.api.ok("POST", "/jobs/a:report", report)["execution"]
+        self.api.ok("POST", "/jobs/a:report", report)
+        self.assertEqual([run["endTime"] for run in self.runs("a")], ["2020-01-01T00:00:02Z"])
+        log = self.ctl("logs", execution).stdout
+        self.assertTrue(log.endswith("last ***\n") and "first" not in log, log)
+
+    def test_console_offers_no_run(self):
+        self.ctl("job", "update", "a", "--schedule", "@yearly")
+        self.watch("false")
+        (run,) = self.ended_runs("a", 1)
+        for page in ("", "jobs", "jobs/a", "schedules/a/default", f"executions/{run['id']}"):
+            with urlopen(f"http://127.0.0.1:{self.node.console_port}/{page}") as response:
+                html = response.read().decode()
+            self.assertNotRegex(html, r'href="[^"]*/(a/run|\w+/requeue|trigger|backfill)["?]', page)
+            self.assertTrue("jobs" not in page or "watched" in html.lower(), page)
 
     def test_signals_reach_the_command_and_a_killed_wrapper_is_a_lost_run(self):
         trap = "trap 'echo bye; exit 9' TERM; echo up; while :; do sleep 0.05; done"

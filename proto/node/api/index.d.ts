@@ -580,8 +580,8 @@ export interface DrainWorkerRequest { worker: string; deadline?: number; note: s
 export interface DrainWorkerRequestInput { worker?: string; deadline?: Duration; note?: string; undo?: boolean; }
 export interface InheritedValues { schema?: any; values?: any; }
 export interface InheritedValuesInput { schema?: unknown; values?: unknown; }
-export interface ReportRunRequest { job: string; runId: string; host: string; startTime?: Date; duration?: number; exitCode: number; signal: number; lost: boolean; error: string; log?: LogChunk; noOutput: boolean; validateOnly: boolean; }
-export interface ReportRunRequestInput { job?: string; runId?: string; host?: string; startTime?: Date; duration?: Duration; exitCode?: number; signal?: number; lost?: boolean; error?: string; log?: LogChunkInput; noOutput?: boolean; validateOnly?: boolean; }
+export interface ReportRunRequest { job: string; runId: string; host: string; startTime?: Date; duration?: number; exitCode: number; signal: number; lost: boolean; error: string; log: Uint8Array; noOutput: boolean; validateOnly: boolean; logText: string; }
+export interface ReportRunRequestInput { job?: string; runId?: string; host?: string; startTime?: Date; duration?: Duration; exitCode?: number; signal?: number; lost?: boolean; error?: string; log?: Uint8Array; noOutput?: boolean; validateOnly?: boolean; logText?: string; }
 export interface ReportRunResponse { execution: string; }
 export interface ReportRunResponseInput { execution?: string; }
 export interface Queue { name: string; version: number; description: string; concurrency: number; rate?: RateLimit; pause?: Pause; weights: Queue_FairnessWeight[]; windows: ExclusionWindow[]; depthLimit: number; depthLimitPerKey: number; concurrencyPerKey: number; createTime?: Date; updateTime?: Date; labels: Record<string, string>; pending: number; running: number; delayed: number; blocked: number; depths: Queue_Depth[]; oldestPendingTime?: Date; workers: number; nextWindow?: TimeRange; }

@@ -1776,9 +1776,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 2, 0, 0},
-  {12, 190, 4, 0, 0},
+  {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 1, 0, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -5273,6 +5274,7 @@ const char *const carillon_field_names[] = {
   "log",
   "no_output",
   "validate_only",
+  "log_text",
   NULL,
   "execution",
   NULL,
@@ -7219,259 +7221,259 @@ const carillon_message_rule carillon_message_rules[] = {
   {1754, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
   {1756, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
   {1761, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1764, 13, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
-  {1777, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
-  {1779, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1817, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1820, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1824, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1826, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1831, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1836, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1841, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1846, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1848, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1852, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1857, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1891, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1894, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1896, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1901, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1904, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1909, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1913, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1922, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1926, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1929, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1931, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1938, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1948, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1951, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1955, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1958, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {2008, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {2013, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {2017, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {2024, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2065, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2065, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2069, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2072, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2080, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2089, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2093, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2097, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2102, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2110, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2114, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2116, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2120, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2122, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2126, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2132, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2134, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2137, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2142, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2150, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2156, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2160, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2163, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2167, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2167, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2173, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2195, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2198, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2201, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2206, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2208, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2210, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2216, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2225, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2233, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2239, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2243, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2248, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2251, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2255, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2258, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2265, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2270, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2278, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2287, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2325, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2328, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2330, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2335, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2338, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2343, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2347, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2393, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2396, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2398, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2403, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2406, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2411, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2415, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2419, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2421, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2426, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2432, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2436, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2439, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2442, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2448, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2450, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2454, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2459, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2464, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2468, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2472, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2475, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2481, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2483, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2486, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2488, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2492, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2495, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2500, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2506, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2509, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2513, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2517, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2552, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2558, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2561, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2565, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2567, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2573, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2578, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2585, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2588, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2592, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2597, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2599, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2605, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2607, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2610, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2616, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2618, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2620, 101, 65535, 0, 0}, /* carillon.v1.Job */
-  {2721, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2751, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2767, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2771, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2774, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2777, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2782, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2785, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2788, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2791, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2793, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2800, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2805, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2814, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2819, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2850, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2855, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2858, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2861, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2869, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2874, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2879, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2884, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2887, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2892, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2904, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2919, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2921, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2927, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2932, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2935, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2939, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2953, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2958, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2961, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2969, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2973, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2975, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2978, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2984, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2990, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2992, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2994, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2997, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3002, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {3025, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3033, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3040, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3044, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3057, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3062, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3070, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3072, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3077, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3086, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3088, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3093, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3097, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3100, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3105, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3110, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3114, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3117, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3120, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3127, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3134, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3175, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3206, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3237, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3247, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3247, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3252, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3255, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3257, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3260, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3263, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3268, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3272, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3278, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3281, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3284, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3286, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3288, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3290, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3304, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3324, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3329, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3332, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3336, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3339, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3344, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3347, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3349, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3370, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3373, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3375, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3380, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3383, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3388, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3392, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3394, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3396, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3400, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3404, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3409, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3412, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3416, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3421, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3423, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3427, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3474, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3480, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3480, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3485, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3488, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1764, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1778, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1780, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1818, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1821, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1825, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1827, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1832, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1837, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1842, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1847, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1849, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1853, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1858, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1892, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1895, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1897, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1902, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1905, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1910, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1914, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1923, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1927, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1930, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1932, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1939, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1949, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1952, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1956, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1959, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2009, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2014, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2018, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2025, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2066, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2066, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2070, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2073, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2081, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2090, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2094, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2098, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2103, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2111, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2115, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2117, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2121, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2123, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2127, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2133, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2135, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2138, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2143, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2151, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2157, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2161, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2164, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2168, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2168, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2174, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2196, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2199, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2202, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2207, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2209, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2211, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2217, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2226, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2234, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2240, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2244, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2249, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2252, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2256, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2259, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2266, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2271, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2279, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2288, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2326, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2329, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2331, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2336, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2339, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2344, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2348, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2394, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2397, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2399, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2404, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2407, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2412, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2416, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2420, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2422, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2427, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2433, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2437, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2440, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2443, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2449, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2451, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2453, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2455, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2460, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2465, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2469, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2473, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2476, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2482, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2484, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2487, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2489, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2493, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2496, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2501, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2507, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2510, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2514, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2518, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2553, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2559, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2562, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2566, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2568, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2574, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2579, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2586, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2589, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2593, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2598, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2600, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2606, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2608, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2611, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2617, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2619, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2621, 101, 65535, 0, 0}, /* carillon.v1.Job */
+  {2722, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2752, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2768, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2772, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2775, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2778, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2783, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2786, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2789, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2792, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2794, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2801, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2806, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2815, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2820, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2851, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2856, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2859, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2862, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2870, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2875, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2880, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2885, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2888, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2893, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2905, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2920, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2922, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2928, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2933, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2936, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2940, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2954, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2959, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2962, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2970, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2974, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2976, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2979, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2985, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2991, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2993, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2995, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2998, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3003, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3026, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3034, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3041, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3045, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3058, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3063, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3071, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3073, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3078, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3087, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3089, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3094, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3098, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3101, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3106, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3111, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3115, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3118, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3121, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3128, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3135, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3176, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3207, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3238, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3248, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3248, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3253, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3256, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3258, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3261, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3264, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3269, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3273, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3279, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3282, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3285, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3287, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3289, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3291, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3305, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3325, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3330, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3333, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3337, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3340, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3345, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3348, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3350, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3371, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3374, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3376, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3381, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3384, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3389, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3393, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3395, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3397, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3401, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3405, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3410, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3413, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3417, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3422, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3424, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3428, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3475, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3481, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3481, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3486, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3489, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8560,37 +8562,37 @@ const char *const carillon_field_deprecations[] = {
   [1733] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
   [1735] = "Use `create_time` and the `worker.*` events.",
   [1738] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1781] = "Queues have no IDs. Use `name`.",
-  [1791] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1798] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1964] = "Use `address`, which also serves clients.",
-  [1981] = "Use `log_bytes` for the size of the log.",
-  [1982] = "Use Diagnose, which compares the clocks.",
-  [1984] = "Use the node's metrics.",
+  [1782] = "Queues have no IDs. Use `name`.",
+  [1792] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1799] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1965] = "Use `address`, which also serves clients.",
+  [1982] = "Use `log_bytes` for the size of the log.",
+  [1983] = "Use Diagnose, which compares the clocks.",
   [1985] = "Use the node's metrics.",
   [1986] = "Use the node's metrics.",
-  [1987] = "Use `log_bytes` for the size of the log.",
-  [2026] = "A cluster has no name. Use its ID in `cluster`.",
-  [2171] = "Use the time of the event `zones.updated`.",
-  [2192] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [3015] = "Use `Job.isolation`.",
-  [3020] = "Use `Job.labels`.",
-  [3028] = "Use `Job.description`.",
-  [3434] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [1987] = "Use the node's metrics.",
+  [1988] = "Use `log_bytes` for the size of the log.",
+  [2027] = "A cluster has no name. Use its ID in `cluster`.",
+  [2172] = "Use the time of the event `zones.updated`.",
+  [2193] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3016] = "Use `Job.isolation`.",
+  [3021] = "Use `Job.labels`.",
+  [3029] = "Use `Job.description`.",
   [3435] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3436] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3436] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [3437] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3451] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3456] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3438] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3452] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [3457] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3458] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3460] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3461] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3462] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3463] = "Use `retention`.",
+  [3458] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3459] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3461] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3462] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3463] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [3464] = "Use `retention`.",
-  [3468] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3491] = NULL,
+  [3465] = "Use `retention`.",
+  [3469] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3492] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

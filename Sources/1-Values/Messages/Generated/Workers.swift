@@ -1748,15 +1748,17 @@ public struct ReportRunRequest: WireMessage {
   public var lost: Bool = false
   /// Why the run has failed. A longer text is truncated to 8 KiB.
   public var error: String = ""
-  /// The whole log of a run that has ended, as `data` or `text`. The cluster masks it with the job's rules,
-  /// and keeps its end if it exceeds the job's limit.
-  public var log: LogChunk?
+  /// The whole log of a run that has ended, as an encoded `LogLines` message of at most 1 MiB. The cluster
+  /// masks it with the job's rules, and keeps its end if it exceeds the job's limit.
+  public var log: Bytes = []
+  /// The log as plain text of up to 10,000 lines, for a caller that cannot encode `log`.
+  public var logText: String = ""
   /// Whether the log contains only the reporter's own messages, which do not cause an OUTPUT notification.
   public var noOutput: Bool = false
   /// If true, only checks that the job is watched and that the caller may report for it.
   public var validateOnly: Bool = false
 
-  public init(job: String = "", runId: String = "", host: String = "", startTime: Instant? = nil, duration: TimeSpan? = nil, exitCode: Int32 = 0, signal: UInt32 = 0, lost: Bool = false, error: String = "", log: LogChunk? = nil, noOutput: Bool = false, validateOnly: Bool = false) {
+  public init(job: String = "", runId: String = "", host: String = "", startTime: Instant? = nil, duration: TimeSpan? = nil, exitCode: Int32 = 0, signal: UInt32 = 0, lost: Bool = false, error: String = "", log: Bytes = [], logText: String = "", noOutput: Bool = false, validateOnly: Bool = false) {
     self.job = job
     self.runId = runId
     self.host = host
@@ -1767,6 +1769,7 @@ public struct ReportRunRequest: WireMessage {
     self.lost = lost
     self.error = error
     self.log = log
+    self.logText = logText
     self.noOutput = noOutput
     self.validateOnly = validateOnly
   }
@@ -5527,9 +5530,8 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
     self.signal = unsafe c.pointee.signal
     self.lost = unsafe c.pointee.lost != 0
     if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
-    if unsafe c.pointee.log != nil {
-      self.log = try unsafe Reading.message(c.pointee.log, "log")
-    }
+    if unsafe c.pointee.log.len > 0 { self.log = unsafe Reading.bytes(c.pointee.log) }
+    if unsafe c.pointee.log_text.len > 0 { self.logText = try unsafe Reading.text(c.pointee.log_text, "log_text") }
     self.noOutput = unsafe c.pointee.no_output != 0
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
@@ -5558,8 +5560,11 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
-    if let log {
-      unsafe c.pointee.log = Writing.message(log)
+    if !log.isEmpty {
+      unsafe c.pointee.log = Writing.bytes(log)
+    }
+    if !logText.isEmpty {
+      unsafe c.pointee.log_text = Writing.bytes(logText)
     }
     unsafe c.pointee.no_output = noOutput ? 1 : 0
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
@@ -5577,6 +5582,7 @@ extension ReportRunRequest: @unsafe ProtobufCBacked {
     writer.field("lost", lost)
     writer.field("error", error)
     writer.field("log", log)
+    writer.field("logText", logText)
     writer.field("noOutput", noOutput)
     writer.field("validateOnly", validateOnly)
     writer.endObject()

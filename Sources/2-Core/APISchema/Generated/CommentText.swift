@@ -2238,7 +2238,8 @@ extension Comments {
     carillon.v1.ReportRunRequest.exit_code The exit code. The run has failed unless it is 0 or one of the job's `success_exit_codes`.
     carillon.v1.ReportRunRequest.host The host of the run, at most 255 bytes.
     carillon.v1.ReportRunRequest.job The job's name or ID.
-    carillon.v1.ReportRunRequest.log The whole log of a run that has ended, as `data` or `text`. The cluster masks it with the job's rules, and keeps its end if it exceeds the job's limit.
+    carillon.v1.ReportRunRequest.log The whole log of a run that has ended, as an encoded `LogLines` message of at most 1 MiB. The cluster masks it with the job's rules, and keeps its end if it exceeds the job's limit.
+    carillon.v1.ReportRunRequest.log_text The log as plain text of up to 10,000 lines, for a caller that cannot encode `log`.
     carillon.v1.ReportRunRequest.lost Whether the run's outcome is unknown, for example because its host has rebooted.
     carillon.v1.ReportRunRequest.no_output Whether the log contains only the reporter's own messages, which do not cause an OUTPUT notification.
     carillon.v1.ReportRunRequest.run_id A unique ID of at most 128 bytes, which the caller chooses and repeats in each report of the run.

@@ -67,8 +67,8 @@ extension Checks {
     let masker = Masker(usesDefaults: masking?.defaults ?? true, rules: masking?.rules ?? [])
     var report = given
     report.error = masker.mask(given.error.prefix(bytes: 16 << 10))
-    guard let chunk = given.log else { return report }
-    var lines = try LogLines(decoding: log(chunk, at: "log", now: now).data).lines
+    let chunk = try log(LogChunk(data: given.log, text: given.logText), at: "log", now: now)
+    var lines = try LogLines(decoding: chunk.data).lines
     // The lines are masked together, because a private key spans several of them.
     let joined = lines.map { $0.text.utf8.map { $0 == 0x0A ? 0x20 : $0 } }.joined(separator: [0x0A])
     let texts = Bytes(masker.mask(String(decoding: Bytes(joined), as: UTF8.self)).utf8)
@@ -87,9 +87,7 @@ extension Checks {
       if kept.isEmpty { lines[index].droppedBytes &+= cut }
       kept.append(lines[index])
     }
-    report.log = LogChunk(
-      data: LogLines(lines: kept).encoded(), uncompressedBytes: UInt32(clamping: size),
-      droppedBytes: chunk.droppedBytes &+ cut)
+    (report.log, report.logText) = (LogLines(lines: kept).encoded(), "")
     return report
   }
 

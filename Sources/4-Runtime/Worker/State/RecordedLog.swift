@@ -36,8 +36,7 @@ package struct RecordedLog {
     for index in lines.indices where isMerged && lines[index].stream == .error {
       lines[index].stream = .output
     }
-    let data = LogLines(lines: lines.map { $0.message(attempt: 1) }).encoded()
-    report.log = LogChunk(data: data, droppedBytes: lines.reduce(0) { $0 + $1.dropped })
+    report.log = LogLines(lines: lines.map { $0.message(attempt: 1) }).encoded()
     report.noOutput = !log.hasOutput
     if !report.lost, !log.errorSummary.isEmpty { report.error = log.errorSummary }
   }

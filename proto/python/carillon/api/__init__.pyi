@@ -3562,7 +3562,8 @@ class ReportRunRequest(_Message):
     signal: _b.int
     lost: _b.bool
     error: _b.str
-    log: _api.LogChunk
+    log: _b.bytes
+    log_text: _b.str
     no_output: _b.bool
     validate_only: _b.bool
     def __init__(_self, *,
@@ -3575,7 +3576,8 @@ class ReportRunRequest(_Message):
         signal: _b.int | None = ...,
         lost: _b.bool | None = ...,
         error: _b.str | None = ...,
-        log: _api.LogChunk | _b.dict[_b.str, _t.Any] | None = ...,
+        log: _b.bytes | None = ...,
+        log_text: _b.str | None = ...,
         no_output: _b.bool | None = ...,
         validate_only: _b.bool | None = ...,
     ) -> None: ...

@@ -72,6 +72,7 @@ extension StateMachine {
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
     guard let index = schedules.index(of: id), let other = occupant(of: index) else { return false }
     return schedules[index].overlap.behind(other.role) == .skip
+      && jobs.slot(of: schedules[index].job).map(isWatched(job:)) != true
   }
 }
 

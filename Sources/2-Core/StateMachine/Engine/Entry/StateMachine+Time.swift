@@ -141,8 +141,10 @@ extension StateMachine {
         // A parent has started in time if one of its children has. A cleanup step expires only if its
         // approval does.
         changeWaiting(item.slot, &output) { $0.startBy = .epoch }
+      } else if execution.blocks.contains(.report) {
+        endExpectedRun(item.slot, &output)
       } else if execution.phase == .waiting {
-        finish(item.slot, isNoLongerExpected(execution) ? .cancelled : .expired, &output)
+        finish(item.slot, .expired, &output)
       } else if execution.awaitsReboot || execution.isCutOffByReboot {
         endRebootWait(item.slot, &output)
       } else if execution.rejection != nil {

@@ -68,7 +68,9 @@ extension StateMachine {
     let whole = Rendering.job(self, slot)
     var job = Job(name: whole.name, id: whole.id, version: whole.version, module: whole.module)
     (job.queue, job.enabled, job.description) = (whole.queue, whole.enabled, whole.description)
-    (job.payloadSchema, job.approval) = (whole.payloadSchema, whole.approval)
+    (job.payloadSchema, job.approval, job.watched) = (
+      whole.payloadSchema, whole.approval, whole.watched
+    )
     return job
   }
 }

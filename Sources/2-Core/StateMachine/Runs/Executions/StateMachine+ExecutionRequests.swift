@@ -148,6 +148,9 @@ extension StateMachine {
       answered = Rendering.live(self, id)
       answered.warnings += Rendering.warnings(aboutCancelling: answered)
     } else {
+      if answered.watched {
+        answered.warnings.append("the job is watched, so its command is not stopped")
+      }
       answered.state = .cancelled
       answered.endTime = time
       if version.follows(.cancelReasons) { answered.cancelReason = request.reason }

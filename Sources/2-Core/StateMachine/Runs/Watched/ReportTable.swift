@@ -7,7 +7,7 @@ struct ReportTable: Sendable {
     var ended: [UInt64] = []
     /// The latest start by a host's clock. The scheduled times up to this one need no further report.
     var lastStart = Instant.epoch
-    /// When a scheduled time last found that its run had already been reported.
+    /// When a scheduled time last turned out to need no further report.
     var settled = Instant.epoch
     /// When the job stopped being watched.
     var handedOver = Instant.epoch

@@ -51,11 +51,14 @@ extension StateMachine {
     schedules[index].lastExecution = id
   }
 
-  /// Whether the absence of a waiting execution's report is no longer a problem.
-  func isNoLongerExpected(_ live: LiveExecution) -> Bool {
-    guard live.isWatched else { return false }
-    return !isWatched(job: live.job)
-      || schedules.index(of: live.schedule).map { schedules[$0].isPaused } ?? true
+  /// Ends the wait for a report. The run is missed, unless its schedule has been paused or deleted, or the
+  /// job has been handed over. After a handover, the watchdog still expects some run to succeed.
+  mutating func endExpectedRun(_ slot: Int32, _ output: inout ApplyOutput) {
+    let job = executions[slot].job
+    let isExcused =
+      schedules.index(of: executions[slot].schedule).map { schedules[$0].isPaused } ?? true
+    if isExcused { reports.update(jobs[job: job].id, &output) { [time] in $0.settled = time } }
+    finish(slot, isExcused || !isWatched(job: job) ? .cancelled : .expired, &output)
   }
 
   /// Call it after a new version has switched `watched` on or off.
@@ -157,7 +160,7 @@ extension StateMachine {
     let expected = expectedRuns(of: job).filter { executions[$0].due <= start }
     // The earlier runs were missed. They end first, so that this run decides the job's health.
     for slot in expected.dropLast() where entry.room >= 4 * Self.margin {
-      finish(slot, isNoLongerExpected(executions[slot]) ? .cancelled : .expired, &output)
+      endExpectedRun(slot, &output)
     }
     var new = NewExecution(job: job)
     (new.due, new.principal) = (min(start, time), principal)
@@ -187,10 +190,11 @@ extension StateMachine {
     _ slot: Int32, _ request: ReportRunRequest, after duration: TimeSpan,
     _ output: inout ApplyOutput
   ) {
-    if let chunk = request.log, !chunk.data.isEmpty {
+    if let lines = try? LogLines(decoding: request.log).lines, !lines.isEmpty {
       let log = LogChunkReport(
-        execution: executions[slot].id, data: chunk.data, size: UInt64(chunk.uncompressedBytes),
-        dropped: min(chunk.droppedBytes, 1 << 40), isLast: true)
+        execution: executions[slot].id, data: request.log,
+        size: UInt64(lines.reduce(0) { $0 + $1.text.utf8.count + 1 }),
+        dropped: lines.reduce(0) { $0 + min($1.droppedBytes, 1 << 40) })
       _ = try? appendLogs(log, session: .none, &output)
     }
     let signal = min(request.signal, 127)

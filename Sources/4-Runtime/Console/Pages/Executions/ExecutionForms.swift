@@ -65,12 +65,14 @@ enum ExecutionForms {
         "The time between SIGTERM and SIGKILL. 0s kills immediately. Default: the job's setting.")
     let isOperator = context.over(execution).may(.operator)
     var form = Form(
-      "Cancel \(execution.job)", execution.state == .running && isOperator ? [grace] : [], context,
+      "Cancel \(execution.job)",
+      execution.state == .running && isOperator && !execution.watched ? [grace] : [], context,
       back: .execution(execution.id))
     form.about = """
       The state of execution \(HTML.execution(execution.id)) is \(execution.badge). A running \
       process receives SIGTERM, followed by SIGKILL if it does not exit.
       """
+    if execution.watched { form.about = "The job is watched, so its command is not stopped." }
     if execution.workerLostTime != nil, isOperator {
       let abandon = HTML.link("abandon the attempt", Link.execution(execution.id) / "abandon")
       form.about +=

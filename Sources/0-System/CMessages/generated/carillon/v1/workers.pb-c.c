@@ -6606,7 +6606,7 @@ const ProtobufCMessageDescriptor carillon__v1__inherited_values__descriptor =
   (ProtobufCMessageInit) carillon__v1__inherited_values__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__report_run_request__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__report_run_request__field_descriptors[13] =
 {
   {
     "job",
@@ -6720,10 +6720,10 @@ static const ProtobufCFieldDescriptor carillon__v1__report_run_request__field_de
     "log",
     10,
     PROTOBUF_C_LABEL_NONE,
-    PROTOBUF_C_TYPE_MESSAGE,
+    PROTOBUF_C_TYPE_BYTES,
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__ReportRunRequest, log),
-    &carillon__v1__log_chunk__descriptor,
+    NULL,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -6752,6 +6752,18 @@ static const ProtobufCFieldDescriptor carillon__v1__report_run_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "log_text",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReportRunRequest, log_text),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__report_run_request__field_indices_by_name[] = {
   4,   /* field[4] = duration */
@@ -6760,6 +6772,7 @@ static const unsigned carillon__v1__report_run_request__field_indices_by_name[] 
   2,   /* field[2] = host */
   0,   /* field[0] = job */
   9,   /* field[9] = log */
+  12,   /* field[12] = log_text */
   7,   /* field[7] = lost */
   10,   /* field[10] = no_output */
   1,   /* field[1] = run_id */
@@ -6770,7 +6783,7 @@ static const unsigned carillon__v1__report_run_request__field_indices_by_name[] 
 static const ProtobufCIntRange carillon__v1__report_run_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__report_run_request__descriptor =
 {
@@ -6780,7 +6793,7 @@ const ProtobufCMessageDescriptor carillon__v1__report_run_request__descriptor =
   "Carillon__V1__ReportRunRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ReportRunRequest),
-  12,
+  13,
   carillon__v1__report_run_request__field_descriptors,
   carillon__v1__report_run_request__field_indices_by_name,
   1,  carillon__v1__report_run_request__number_ranges,

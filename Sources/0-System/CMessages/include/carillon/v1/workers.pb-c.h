@@ -1159,13 +1159,14 @@ struct  Carillon__V1__ReportRunRequest
   uint32_t signal;
   protobuf_c_boolean lost;
   ProtobufCBinaryData error;
-  Carillon__V1__LogChunk *log;
+  ProtobufCBinaryData log;
+  ProtobufCBinaryData log_text;
   protobuf_c_boolean no_output;
   protobuf_c_boolean validate_only;
 };
 #define CARILLON__V1__REPORT_RUN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__report_run_request__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, 0, {0,NULL}, NULL, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__ReportRunResponse
