@@ -2396,6 +2396,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 8, 0},
   {65535, 0, 1, 8, 0},
   {11, 0, 2, 8, 0},
+  {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 314, 4, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2722,7 +2723,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2922,6 +2923,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 1, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
+  {12, 0, 1, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 394, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2972,6 +2974,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -5891,6 +5895,7 @@ const char *const carillon_field_names[] = {
   "last_delivery_time",
   "lagging",
   "author",
+  "expired_dead_letters",
   NULL,
   "consumer",
   "validate_only",
@@ -6217,7 +6222,7 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   NULL,
-  NULL,
+  "order_group",
   "watched",
   NULL,
   "name",
@@ -6417,6 +6422,7 @@ const char *const carillon_field_names[] = {
   "prune_only",
   "commit",
   "compare_only",
+  "expected_versions",
   NULL,
   "items",
   NULL,
@@ -6467,6 +6473,8 @@ const char *const carillon_field_names[] = {
   "remedy",
   "measured",
   "advisory",
+  "subject",
+  "last_loss_time",
   NULL,
   "level",
   "label",
@@ -7306,174 +7314,174 @@ const carillon_message_rule carillon_message_rules[] = {
   {2336, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
   {2339, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
   {2344, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2348, 46, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2394, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2397, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2399, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2404, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2407, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2412, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2416, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2420, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2422, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2427, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2433, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2437, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2440, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2443, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2449, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2451, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2453, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2455, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2460, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2465, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2469, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2473, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2476, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2482, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2484, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2487, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2489, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2493, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2496, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2501, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2507, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2510, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2514, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2518, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2553, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2559, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2562, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2566, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2568, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2574, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2579, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2586, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2589, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2593, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2598, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2600, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2606, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2608, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2611, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2617, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2619, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2621, 101, 65535, 0, 0}, /* carillon.v1.Job */
-  {2722, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2752, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2768, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2772, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2775, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2778, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2783, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2786, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2789, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2792, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2794, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2801, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2806, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2815, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2820, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2851, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2856, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2859, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2862, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2870, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2875, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2880, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2885, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2888, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2893, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2905, 15, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2920, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2922, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2928, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2933, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2936, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2940, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2954, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2959, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2962, 8, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2970, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2974, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2976, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2979, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2985, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2991, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2993, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2995, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2998, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3003, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {3026, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3034, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3041, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3045, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3058, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3063, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3071, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3073, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3078, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3087, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3089, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3094, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3098, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3101, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3106, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3111, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3115, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3118, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3121, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3128, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3135, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3176, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3207, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3238, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3248, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3248, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3253, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3256, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3258, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3261, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3264, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3269, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3273, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3279, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3282, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3285, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3287, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3289, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3291, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3305, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3325, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3330, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3333, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3337, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3340, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3345, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3348, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3350, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3371, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3374, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3376, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3381, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3384, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3389, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3393, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3395, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3397, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3401, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3405, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3410, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3413, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3417, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3422, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3424, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3428, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3475, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3481, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3481, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3486, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3489, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2348, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2395, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2398, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2400, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2405, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2408, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2413, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2417, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2421, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2423, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2428, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2434, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2438, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2441, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2444, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2450, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2454, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2456, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2461, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2466, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2470, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2474, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2477, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2483, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2485, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2488, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2490, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2494, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2497, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2502, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2508, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2511, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2515, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2519, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2554, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2560, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2563, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2567, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2569, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2575, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2580, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2587, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2590, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2594, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2599, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2601, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2607, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2609, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2612, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2618, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2620, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2622, 101, 65535, 0, 0}, /* carillon.v1.Job */
+  {2723, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2753, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2769, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2773, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2776, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2779, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2784, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2787, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2790, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2793, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2795, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2802, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2807, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2816, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2821, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2852, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2857, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2860, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2863, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2871, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2876, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2881, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2886, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2889, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2894, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2906, 16, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2922, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2924, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2930, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2935, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2938, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2942, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2956, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2961, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2964, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2974, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2978, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2980, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2983, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2989, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2995, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2997, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2999, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3002, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3007, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3030, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3038, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3045, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3049, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3062, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3067, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3075, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3077, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3082, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3091, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3093, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3098, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3102, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3105, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3110, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3115, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3119, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3122, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3125, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3132, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3139, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3180, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3211, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3242, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3252, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3252, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3257, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3260, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3262, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3265, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3268, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3273, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3277, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3283, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3286, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3289, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3291, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3293, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3295, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3309, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3329, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3334, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3337, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3341, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3344, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3349, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3352, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3354, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3375, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3378, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3380, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3385, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3388, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3393, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3397, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3399, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3401, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3405, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3409, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3414, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3417, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3421, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3426, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3428, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3432, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3479, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3485, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3485, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3490, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3493, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7896,6 +7904,7 @@ const uint16_t carillon_value_rules[] = {
   11,
   11,
   11,
+  12,
   0,
   65535,
   65535,
@@ -8390,6 +8399,7 @@ const char *const carillon_value_names[] = {
   "IMPAIRED_NODE",
   "LOCKED_OUT_AUTHOR",
   "FAILING_LOG_BUCKET",
+  "DEAD_LETTERS",
   "STEP_UNSPECIFIED",
   "EXPECTED",
   "CATCHING_UP",
@@ -8505,23 +8515,23 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {393, 4}, /* carillon.v1.ClusterMember.Transport */
   {397, 6}, /* carillon.v1.ClusterMember.Impairment */
   {403, 6}, /* carillon.v1.CertificateTerm.Use */
-  {409, 10}, /* carillon.v1.Alert.Kind */
-  {419, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {423, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {427, 4}, /* carillon.v1.Consumer.Mode */
-  {431, 3}, /* carillon.v1.Host.State */
-  {434, 6}, /* carillon.v1.Host.AwayReason */
-  {440, 3}, /* carillon.v1.Job.CleanupScope */
-  {443, 4}, /* carillon.v1.FlowStep.When */
-  {447, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {450, 8}, /* carillon.v1.JobRevision.Cause */
-  {458, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {462, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {467, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {471, 3}, /* carillon.v1.Module.State */
-  {474, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {481, 3}, /* carillon.v1.NoticeChannel.Format */
-  {484, 7}, /* carillon.v1.JobNotice.State */
+  {409, 11}, /* carillon.v1.Alert.Kind */
+  {420, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {424, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {428, 4}, /* carillon.v1.Consumer.Mode */
+  {432, 3}, /* carillon.v1.Host.State */
+  {435, 6}, /* carillon.v1.Host.AwayReason */
+  {441, 3}, /* carillon.v1.Job.CleanupScope */
+  {444, 4}, /* carillon.v1.FlowStep.When */
+  {448, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {451, 8}, /* carillon.v1.JobRevision.Cause */
+  {459, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {463, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {468, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {472, 3}, /* carillon.v1.Module.State */
+  {475, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {482, 3}, /* carillon.v1.NoticeChannel.Format */
+  {485, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8575,24 +8585,24 @@ const char *const carillon_field_deprecations[] = {
   [2027] = "A cluster has no name. Use its ID in `cluster`.",
   [2172] = "Use the time of the event `zones.updated`.",
   [2193] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [3016] = "Use `Job.isolation`.",
-  [3021] = "Use `Job.labels`.",
-  [3029] = "Use `Job.description`.",
-  [3435] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3436] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3437] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3438] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3452] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3457] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3458] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3459] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3461] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3462] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3463] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3464] = "Use `retention`.",
-  [3465] = "Use `retention`.",
-  [3469] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3492] = NULL,
+  [3020] = "Use `Job.isolation`.",
+  [3025] = "Use `Job.labels`.",
+  [3033] = "Use `Job.description`.",
+  [3439] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3440] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3441] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3442] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3456] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3461] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3462] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3463] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3465] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3466] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3467] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3468] = "Use `retention`.",
+  [3469] = "Use `retention`.",
+  [3473] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3496] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -8604,5 +8614,5 @@ const char *const carillon_value_deprecations[] = {
   [374] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
   [375] = "A lost session is deleted, and the event `worker.lost` is published.",
   [386] = "A node that is not a member is not listed.",
-  [491] = NULL,
+  [492] = NULL,
 };

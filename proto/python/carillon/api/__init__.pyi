@@ -4053,6 +4053,7 @@ class Alert(_Message):
     IMPAIRED_NODE: _b.int
     LOCKED_OUT_AUTHOR: _b.int
     FAILING_LOG_BUCKET: _b.int
+    DEAD_LETTERS: _b.int
     kind: _b.int
     subject: _b.str
     message: _b.str
@@ -4760,6 +4761,7 @@ class Consumer(_Message):
     last_delivery_time: _timestamp.Timestamp
     lagging: _b.bool
     author: _b.str
+    expired_dead_letters: _b.int
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -4798,6 +4800,7 @@ class Consumer(_Message):
         last_delivery_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         lagging: _b.bool | None = ...,
         author: _b.str | None = ...,
+        expired_dead_letters: _b.int | None = ...,
     ) -> None: ...
 class CreateConsumerRequest(_Message):
     consumer: _api.Consumer
@@ -5340,6 +5343,7 @@ class Job(_Message):
     user: _b.str
     wait_for_background: _b.bool
     at_boot: _b.bool
+    order_group: _b.str
     isolation: _b.int
     writable_paths: _containers.RepeatedScalarFieldContainer[_b.str]
     masking: _api.MaskingPolicy
@@ -5428,6 +5432,7 @@ class Job(_Message):
         user: _b.str | None = ...,
         wait_for_background: _b.bool | None = ...,
         at_boot: _b.bool | None = ...,
+        order_group: _b.str | None = ...,
         isolation: _b.int | _b.str | None = ...,
         writable_paths: _t.Iterable[_b.str] | None = ...,
         masking: _api.MaskingPolicy | _b.dict[_b.str, _t.Any] | None = ...,
@@ -5881,6 +5886,7 @@ class ApplyJobsRequest(_Message):
     prune_only: _containers.RepeatedScalarFieldContainer[_b.str]
     commit: _b.str
     compare_only: _b.bool
+    expected_versions: _containers.RepeatedScalarFieldContainer[_b.int]
     def __init__(_self, *,
         jobs: _t.Iterable[_api.Job | _b.dict[_b.str, _t.Any]] | None = ...,
         prune: _b.bool | None = ...,
@@ -5892,6 +5898,7 @@ class ApplyJobsRequest(_Message):
         prune_only: _t.Iterable[_b.str] | None = ...,
         commit: _b.str | None = ...,
         compare_only: _b.bool | None = ...,
+        expected_versions: _t.Iterable[_b.int] | None = ...,
     ) -> None: ...
 class ApplyJobsResponse(_Message):
     class Item(_Message):
@@ -6002,6 +6009,8 @@ class DiagnoseResponse(_Message):
     remedy: _b.str
     measured: _duration.Duration
     advisory: _b.bool
+    subject: _b.str
+    last_loss_time: _timestamp.Timestamp
     def __init__(_self, *,
         node: _b.str | None = ...,
         check: _b.str | None = ...,
@@ -6010,6 +6019,8 @@ class DiagnoseResponse(_Message):
         remedy: _b.str | None = ...,
         measured: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         advisory: _b.bool | None = ...,
+        subject: _b.str | None = ...,
+        last_loss_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class SetLogLevelRequest(_Message):
     level: _b.str

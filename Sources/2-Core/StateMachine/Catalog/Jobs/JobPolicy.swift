@@ -17,6 +17,7 @@ public struct JobPolicy: Hashable, Sendable {
   /// added the import record.
   var isImported = false
   var isWatched = false
+  var orderGroup = ""
   var usesLauncher = false
   var hasStepLaunchers = false
   var reachesSSHHosts = false
@@ -38,6 +39,7 @@ public struct JobPolicy: Hashable, Sendable {
     masking = job.masking
     isImported = !job.importRecord.isEmpty
     isWatched = job.watched
+    orderGroup = job.orderGroup
     usesLauncher = !job.launcher.isEmpty
     hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }
     reachesSSHHosts = job.withEditionDefaults.sshHosts == true
