@@ -132,6 +132,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
   {9, 10, 3, 32, 0},
   {65534, 0, 0, 0, 0},
@@ -654,6 +660,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {12, 16, 3, 0, 0},
   {12, 0, 0, 1, 0},
@@ -1755,6 +1767,22 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 0, 0, 0},
+  {12, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 8, 0},
   {1, 0, 1, 8, 0},
@@ -1762,7 +1790,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {9, 10, 4, 32, 0},
   {1, 143, 4, 8, 0},
-  {9, 230, 4, 33, 0},
+  {9, 232, 4, 33, 0},
   {9, 25, 4, 33, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1788,7 +1816,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 0, 1, 40, 0},
-  {65535, 231, 4, 9, 0},
+  {65535, 233, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 6, 4, 8, 0},
@@ -1807,12 +1835,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 1, 0},
+  {65535, 231, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 229, 4, 0, 0},
+  {1, 231, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1867,7 +1895,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 240, 4, 0, 0},
+  {9, 242, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1877,10 +1905,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 240, 4, 1, 0},
+  {65535, 242, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 240, 4, 0, 0},
+  {9, 242, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1902,7 +1930,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 247, 4, 1, 0},
+  {65535, 249, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1931,7 +1959,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 252, 4, 1, 0},
+  {65535, 254, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1979,7 +2007,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 37, 3, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 257, 4, 1, 0},
+  {65535, 259, 4, 1, 0},
   {11, 38, 3, 0, 0},
   {11, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
@@ -2005,14 +2033,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 229, 4, 1, 0},
+  {65535, 231, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 252, 4, 1, 0},
+  {65535, 254, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2028,7 +2056,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 259, 4, 1, 0},
+  {65535, 261, 4, 1, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 1, 0},
   {11, 0, 0, 0, 0},
@@ -2041,7 +2069,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2087,7 +2115,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 41, 3, 0, 0},
-  {65535, 256, 4, 0, 0},
+  {65535, 258, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2100,7 +2128,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 275, 4, 1, 0},
+  {65535, 277, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2123,7 +2151,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {11, 280, 4, 1, 0},
+  {11, 282, 4, 1, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -2136,8 +2164,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 0, 0},
-  {1, 283, 4, 1, 0},
+  {1, 287, 4, 0, 0},
+  {1, 285, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -2174,7 +2202,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 27, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 289, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {11, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2201,7 +2229,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 1, 0},
+  {65535, 288, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2211,13 +2239,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 292, 4, 0, 0},
+  {65535, 294, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 2, 1},
-  {65535, 297, 4, 2, 1},
-  {65535, 298, 4, 2, 1},
+  {65535, 288, 4, 2, 1},
+  {65535, 299, 4, 2, 1},
+  {65535, 300, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2231,14 +2259,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 301, 4, 1, 0},
+  {65535, 303, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 302, 4, 2, 1},
-  {65535, 303, 4, 2, 1},
+  {65535, 304, 4, 2, 1},
+  {65535, 305, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2257,7 +2285,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 6, 4, 0, 0},
-  {9, 292, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 10, 4, 0, 0},
@@ -2301,7 +2329,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 305, 4, 0, 0},
+  {9, 307, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2311,10 +2339,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 305, 4, 1, 0},
+  {65535, 307, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 305, 4, 0, 0},
+  {9, 307, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2327,7 +2355,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 43, 3, 0, 0},
-  {9, 292, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -2370,7 +2398,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 8, 0},
   {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 312, 4, 0, 0},
+  {9, 314, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2380,10 +2408,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 312, 4, 1, 0},
+  {65535, 314, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 312, 4, 0, 0},
+  {9, 314, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2403,7 +2431,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 0, 0},
+  {65535, 288, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2413,66 +2441,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 1, 0},
-  {65535, 297, 4, 0, 0},
+  {65535, 324, 4, 1, 0},
+  {65535, 299, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 327, 4, 2, 1},
-  {65535, 328, 4, 2, 1},
   {65535, 329, 4, 2, 1},
   {65535, 330, 4, 2, 1},
+  {65535, 331, 4, 2, 1},
+  {65535, 332, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 322, 4, 2, 1},
-  {65535, 332, 4, 2, 1},
-  {65535, 297, 4, 2, 1},
-  {65535, 298, 4, 2, 1},
+  {65535, 324, 4, 2, 1},
+  {65535, 334, 4, 2, 1},
+  {65535, 299, 4, 2, 1},
+  {65535, 300, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 28, 4, 0, 0},
-  {65535, 325, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 325, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {10, 0, 2, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {10, 325, 4, 1, 0},
+  {10, 327, 4, 1, 0},
   {10, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 0, 0},
+  {65535, 288, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2483,7 +2511,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 341, 4, 1, 0},
+  {65535, 343, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2515,7 +2543,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 143, 4, 8, 0},
   {65535, 0, 1, 8, 0},
-  {65535, 347, 4, 9, 0},
+  {65535, 349, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2523,11 +2551,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 351, 4, 0, 0},
-  {65535, 352, 4, 0, 0},
   {65535, 353, 4, 0, 0},
+  {65535, 354, 4, 0, 0},
+  {65535, 355, 4, 0, 0},
   {65535, 0, 0, 1, 0},
-  {65535, 348, 4, 0, 0},
+  {65535, 350, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2539,7 +2567,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
-  {12, 348, 4, 0, 0},
+  {12, 350, 4, 0, 0},
   {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2557,10 +2585,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 17, 0},
-  {11, 351, 4, 0, 0},
+  {11, 353, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {12, 348, 4, 0, 0},
+  {12, 350, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {65535, 0, 0, 5, 0},
@@ -2569,7 +2597,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 346, 4, 1, 0},
+  {65535, 348, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2587,7 +2615,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 346, 4, 0, 0},
+  {65535, 348, 4, 0, 0},
   {65535, 157, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2630,7 +2658,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 24, 4, 32, 0},
   {1, 14, 3, 0, 0},
-  {6, 371, 4, 1, 0},
+  {6, 373, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2645,8 +2673,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 143, 4, 8, 0},
-  {6, 372, 4, 8, 0},
-  {6, 372, 4, 8, 0},
+  {6, 374, 4, 8, 0},
+  {6, 374, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -2657,7 +2685,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 21, 4, 0, 0},
   {9, 22, 4, 0, 0},
-  {9, 365, 4, 1, 0},
+  {9, 367, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 23, 4, 8, 0},
@@ -2696,6 +2724,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
+  {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2733,7 +2762,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 49, 3, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 4, 1, 0},
-  {65535, 364, 4, 0, 0},
+  {65535, 366, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2747,7 +2776,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 366, 4, 1, 0},
+  {65535, 368, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2764,7 +2793,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2776,7 +2805,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 2, 1},
   {65534, 0, 0, 0, 0},
-  {65535, 364, 4, 1, 0},
+  {65535, 366, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2790,7 +2819,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 379, 4, 1, 0},
+  {65535, 381, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 5, 4, 0, 0},
@@ -2800,11 +2829,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 380, 4, 1, 0},
+  {65535, 382, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 372, 4, 0, 0},
-  {65535, 372, 4, 0, 0},
+  {65535, 374, 4, 0, 0},
+  {65535, 374, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2820,6 +2849,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 23, 4, 0, 0},
   {11, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 13, 3, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2828,7 +2863,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 383, 4, 1, 0},
+  {65535, 385, 4, 1, 0},
   {65535, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2839,7 +2874,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2874,7 +2909,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 364, 4, 1, 0},
+  {1, 366, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2890,21 +2925,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {12, 0, 1, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 392, 4, 1, 0},
+  {1, 394, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 51, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 364, 4, 0, 0},
-  {1, 364, 4, 0, 0},
+  {1, 366, 4, 0, 0},
+  {1, 366, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 396, 4, 2, 1},
-  {65535, 397, 4, 2, 1},
+  {65535, 398, 4, 2, 1},
+  {65535, 399, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2916,7 +2951,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 395, 4, 1, 0},
+  {65535, 397, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2963,7 +2998,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 403, 4, 0, 0},
+  {1, 405, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2983,10 +3018,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 410, 4, 1, 0},
-  {1, 411, 4, 1, 0},
   {1, 412, 4, 1, 0},
-  {9, 413, 4, 1, 0},
+  {1, 413, 4, 1, 0},
+  {1, 414, 4, 1, 0},
+  {9, 415, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2994,9 +3029,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 414, 4, 1, 0},
+  {3, 416, 4, 1, 0},
   {3, 143, 4, 8, 0},
-  {3, 418, 4, 9, 0},
+  {3, 420, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -3041,12 +3076,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 416, 4, 0, 0},
+  {9, 418, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 409, 4, 0, 0},
-  {1, 418, 4, 1, 0},
+  {1, 411, 4, 0, 0},
+  {1, 420, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {10, 4, 4, 5, 0},
   {65534, 0, 0, 0, 0},
@@ -3066,7 +3101,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 409, 4, 1, 0},
+  {65535, 411, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -3090,8 +3125,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 428, 4, 1, 0},
-  {65535, 409, 4, 0, 0},
+  {65535, 430, 4, 1, 0},
+  {65535, 411, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3208,7 +3243,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 139, 4, 0, 0},
-  {11, 433, 4, 0, 0},
+  {11, 435, 4, 0, 0},
   {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3225,12 +3260,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 0, 1, 0},
   {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 430, 4, 0, 0},
+  {9, 432, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 431, 4, 0, 0},
+  {9, 433, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3238,10 +3273,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 431, 4, 1, 0},
+  {65535, 433, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 431, 4, 0, 0},
+  {9, 433, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3256,7 +3291,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 432, 4, 1, 0},
+  {65535, 434, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3307,14 +3342,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 448, 4, 1, 0},
+  {65535, 450, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {11, 449, 4, 0, 0},
+  {11, 451, 4, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -3322,7 +3357,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 449, 4, 1, 0},
+  {65535, 451, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3348,7 +3383,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 457, 4, 0, 0},
+  {9, 459, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3358,10 +3393,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 457, 4, 1, 0},
+  {65535, 459, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 457, 4, 0, 0},
+  {9, 459, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -3374,8 +3409,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 467, 4, 1, 0},
-  {65535, 468, 4, 1, 0},
+  {65535, 469, 4, 1, 0},
+  {65535, 470, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -3399,7 +3434,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 473, 4, 1, 0},
+  {9, 475, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -3450,7 +3485,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
-  {11, 475, 4, 0, 0},
+  {11, 477, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 2, 0, 0},
@@ -3458,7 +3493,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 0, 0, 0},
   {11, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 474, 4, 0, 0},
+  {1, 476, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3466,7 +3501,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 474, 4, 1, 0},
+  {65535, 476, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -3600,6 +3635,12 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "subject",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "limit_bytes",
   "overflow",
@@ -4123,6 +4164,12 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "report_error",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "reason",
   "hosts",
@@ -5224,6 +5271,22 @@ const char *const carillon_field_names[] = {
   "schema",
   "values",
   NULL,
+  "job",
+  "run_id",
+  "host",
+  "start_time",
+  "duration",
+  "exit_code",
+  "signal",
+  "lost",
+  "error",
+  "log",
+  "no_output",
+  "validate_only",
+  "log_text",
+  NULL,
+  "execution",
+  NULL,
   "name",
   "id",
   "version",
@@ -6165,6 +6228,7 @@ const char *const carillon_field_names[] = {
   NULL,
   NULL,
   "order_group",
+  "watched",
   NULL,
   "name",
   "job",
@@ -6288,6 +6352,12 @@ const char *const carillon_field_names[] = {
   "at_boot",
   "health",
   "former_duration",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "watched",
   NULL,
   "execution",
   "state",
@@ -6963,463 +7033,465 @@ const carillon_message_rule carillon_message_rules[] = {
   {93, 0, 0, 0, 0}, /* carillon.v1.Isolation */
   {93, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
   {96, 12, 11, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {108, 21, 65535, 0, 0}, /* carillon.v1.JobHealth */
-  {129, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {132, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {137, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {140, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {150, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {156, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
-  {160, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {180, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {186, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {190, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {195, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {198, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {203, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {206, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {226, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {230, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {233, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {238, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {241, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {244, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
-  {249, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {249, 20, 10, 0, 0}, /* carillon.v1.Issuer */
-  {269, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
-  {272, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
-  {274, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
-  {279, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
-  {282, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
-  {287, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
-  {291, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
-  {294, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
-  {298, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
-  {303, 8, 65535, 0, 0}, /* carillon.v1.Person */
-  {311, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
-  {314, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
-  {319, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
-  {322, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
-  {324, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
-  {326, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
-  {334, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {334, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {342, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {346, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {346, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {349, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {353, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {358, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {358, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {364, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {370, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {374, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {389, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {394, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {398, 23, 65535, 0, 0}, /* carillon.v1.Team */
-  {421, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
-  {425, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
-  {433, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
-  {436, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
-  {438, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
-  {443, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
-  {446, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
-  {451, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
-  {455, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
-  {458, 32, 65535, 0, 0}, /* carillon.v1.Operation */
-  {490, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
-  {495, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {497, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {502, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {507, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {509, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {511, 141, 65535, 0, 0}, /* carillon.v1.Execution */
-  {652, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
-  {656, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {663, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {671, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {695, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {707, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {711, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
-  {724, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {757, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {763, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {765, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {767, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {771, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {783, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {788, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {790, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {795, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {801, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {804, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {815, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
-  {820, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {828, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {833, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {841, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {844, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {849, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {858, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {866, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {874, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {880, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {887, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {890, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {892, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {899, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {904, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {937, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {940, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {945, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {948, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {950, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {953, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {960, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {965, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {997, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {1011, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {1013, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {1019, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {1027, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {1088, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1092, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1098, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1101, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1103, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1109, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1114, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1119, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1123, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1128, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1130, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1135, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1139, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1144, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1149, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1152, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1161, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1169, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1174, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1179, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1184, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1193, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1199, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1202, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1223, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1226, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1228, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1233, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1236, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1241, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1245, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1249, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1254, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1271, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1277, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1328, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1333, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1338, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1341, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1344, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1357, 94, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1451, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1472, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1477, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1480, 31, 12, 0, 0}, /* carillon.v1.Complete */
-  {1511, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1542, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1546, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1555, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1567, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1569, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1573, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1579, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
-  {1592, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1594, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1597, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1600, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1608, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1614, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1619, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1621, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1632, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1635, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1639, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1641, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1643, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1647, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1651, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1657, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1661, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1665, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1667, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1671, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1674, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1678, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1681, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1685, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1688, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1692, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1694, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1700, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1706, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1732, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1737, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1742, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1744, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1749, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1752, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1790, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1793, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1797, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1799, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1804, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1809, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1814, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1819, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1821, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1825, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1830, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1864, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1867, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1869, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1874, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1877, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1882, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1886, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1895, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1902, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1904, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1911, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1921, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1924, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1928, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1931, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1981, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1986, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1990, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1997, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2038, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2038, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2042, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2045, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2053, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2062, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2066, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2070, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2075, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2083, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2087, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2089, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2093, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2095, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2099, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2105, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2107, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2110, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2115, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2123, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2129, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2133, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2136, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2140, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2140, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2146, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2168, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2171, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2174, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2179, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2181, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2183, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2189, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2198, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2206, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2212, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2216, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2221, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2224, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2228, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2231, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2238, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2243, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2251, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2260, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2298, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2301, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2303, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2308, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2311, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2316, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2320, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2367, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2370, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2372, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2389, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2393, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2395, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2400, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2406, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2410, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2413, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2416, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2422, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2424, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2426, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2428, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2433, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2438, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2442, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2446, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2449, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2455, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2457, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2460, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2462, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2466, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2469, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2474, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2480, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2483, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2487, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2491, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2526, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2532, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2535, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2539, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2541, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2547, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2552, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2559, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2562, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2566, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2571, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2573, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2579, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2581, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2584, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2590, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2592, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2594, 100, 65535, 0, 0}, /* carillon.v1.Job */
-  {2694, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2724, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2740, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2744, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2747, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2750, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2755, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2758, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2761, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2764, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2766, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2773, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2778, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2787, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2792, 25, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2817, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2822, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2825, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2828, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2836, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2841, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2846, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2851, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2854, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2859, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2871, 16, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2887, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2889, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2895, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2900, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2903, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2907, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2921, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2926, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2929, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2939, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2943, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2945, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2948, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2954, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2960, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2962, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2964, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2967, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2972, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2995, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3003, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3010, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3014, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3027, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3032, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3040, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3042, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3047, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3056, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3058, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3063, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3067, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3070, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3075, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3080, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3084, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3087, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3090, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3097, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3104, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3145, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3176, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3208, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3222, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3222, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3227, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3230, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3232, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3235, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3238, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3243, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3247, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3253, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3256, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3259, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3261, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3263, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3265, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3279, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3299, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3304, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3307, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3311, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3314, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3319, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3322, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3324, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3345, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3348, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3350, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3355, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3358, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3363, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3367, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3369, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3371, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3375, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3379, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3384, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3387, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3391, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3396, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3398, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3402, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3449, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3455, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3455, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3460, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3463, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {108, 27, 65535, 0, 0}, /* carillon.v1.JobHealth */
+  {135, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
+  {138, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {143, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {146, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {156, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {162, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
+  {166, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {186, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {192, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {196, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {201, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {204, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {209, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {212, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {232, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {236, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {239, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {244, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {247, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {250, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
+  {255, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {255, 20, 10, 0, 0}, /* carillon.v1.Issuer */
+  {275, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
+  {278, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
+  {280, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
+  {285, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
+  {288, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
+  {293, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
+  {297, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
+  {300, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
+  {304, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
+  {309, 8, 65535, 0, 0}, /* carillon.v1.Person */
+  {317, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
+  {320, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
+  {325, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
+  {328, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
+  {330, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
+  {332, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
+  {340, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {340, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {348, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {352, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {352, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {355, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {359, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {364, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {364, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {370, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {376, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {380, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {395, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {400, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {404, 23, 65535, 0, 0}, /* carillon.v1.Team */
+  {427, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
+  {431, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
+  {439, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
+  {442, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
+  {444, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
+  {449, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
+  {452, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
+  {457, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
+  {461, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
+  {464, 32, 65535, 0, 0}, /* carillon.v1.Operation */
+  {496, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
+  {501, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {503, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {508, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {513, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {515, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {517, 147, 65535, 0, 0}, /* carillon.v1.Execution */
+  {664, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
+  {668, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {675, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {683, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {707, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {719, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {723, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
+  {736, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {769, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {775, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {777, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {779, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {783, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {795, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {800, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {802, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {807, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {813, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {816, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {827, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {832, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {840, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {845, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {853, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {856, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {861, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {870, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {878, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {886, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {892, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {899, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {902, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {904, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {911, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {916, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {949, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {952, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {957, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {960, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {962, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {965, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {972, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {977, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {1009, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {1023, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {1025, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {1031, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {1039, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1100, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1104, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1110, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1113, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1115, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1121, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1126, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1131, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1135, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1140, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1142, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1147, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1151, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1156, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1161, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1164, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1173, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1181, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1186, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1191, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1196, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1205, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1211, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1214, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1235, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1238, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1240, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1245, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1248, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1253, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1257, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1261, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1266, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1283, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1289, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1340, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1345, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1350, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1353, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1356, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1369, 94, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1463, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1484, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1489, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1492, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1523, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1554, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1558, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1567, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1579, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1581, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1585, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1591, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1604, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1606, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1609, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1612, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1620, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1626, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1631, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1633, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1644, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1647, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1651, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1653, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1655, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1659, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1663, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1669, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1673, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1677, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1679, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1683, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1686, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1690, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1693, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1697, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1700, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1704, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1706, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1712, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1718, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1744, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1749, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1754, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1756, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1761, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1764, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1778, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1780, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1818, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1821, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1825, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1827, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1832, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1837, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1842, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1847, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1849, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1853, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1858, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1892, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1895, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1897, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1902, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1905, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1910, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1914, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1923, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1927, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1930, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1932, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1939, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1949, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1952, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1956, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1959, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2009, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2014, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2018, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2025, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2066, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2066, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2070, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2073, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2081, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2090, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2094, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2098, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2103, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2111, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2115, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2117, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2121, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2123, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2127, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2133, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2135, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2138, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2143, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2151, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2157, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2161, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2164, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2168, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2168, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2174, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2196, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2199, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2202, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2207, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2209, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2211, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2217, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2226, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2234, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2240, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2244, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2249, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2252, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2256, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2259, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2266, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2271, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2279, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2288, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2326, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2329, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2331, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2336, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2339, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2344, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2348, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2395, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2398, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2400, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2405, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2408, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2413, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2417, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2421, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2423, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2428, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2434, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2438, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2441, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2444, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2450, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2454, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2456, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2461, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2466, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2470, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2474, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2477, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2483, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2485, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2488, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2490, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2494, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2497, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2502, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2508, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2511, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2515, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2519, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2554, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2560, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2563, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2567, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2569, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2575, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2580, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2587, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2590, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2594, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2599, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2601, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2607, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2609, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2612, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2618, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2620, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2622, 101, 65535, 0, 0}, /* carillon.v1.Job */
+  {2723, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2753, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2769, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2773, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2776, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2779, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2784, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2787, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2790, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2793, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2795, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2802, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2807, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2816, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2821, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2852, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2857, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2860, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2863, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2871, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2876, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2881, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2886, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2889, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2894, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2906, 16, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2922, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2924, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2930, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2935, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2938, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2942, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2956, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2961, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2964, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2974, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2978, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2980, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2983, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2989, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2995, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2997, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2999, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3002, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3007, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3030, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3038, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3045, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3049, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3062, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3067, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3075, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3077, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3082, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3091, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3093, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3098, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3102, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3105, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3110, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3115, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3119, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3122, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3125, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3132, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3139, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3180, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3211, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3243, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3257, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3257, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3262, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3265, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3267, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3270, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3273, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3278, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3282, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3288, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3291, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3294, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3296, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3298, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3300, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3314, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3334, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3339, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3342, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3346, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3349, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3354, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3357, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3359, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3380, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3383, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3385, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3390, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3393, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3398, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3402, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3404, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3406, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3410, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3414, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3419, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3422, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3426, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3431, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3433, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3437, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3484, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3490, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3490, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3495, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3498, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7434,6 +7506,12 @@ const uint16_t carillon_value_rules[] = {
   10,
   11,
   11,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  12,
   0,
   10,
   10,
@@ -7603,6 +7681,12 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65535,
+  65535,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
   65535,
   0,
   9,
@@ -7674,6 +7758,12 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   9,
+  65534,
+  65534,
+  65534,
+  65534,
+  65534,
+  12,
   0,
   10,
   10,
@@ -7912,6 +8002,12 @@ const char *const carillon_value_names[] = {
   "BACKUP",
   "SYNCER",
   "APPROVER",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "REPORTER",
   "CODE_UNSPECIFIED",
   "FIELD_WITHOUT_EFFECT",
   "WINDOWS_LINE_ENDINGS",
@@ -8082,6 +8178,12 @@ const char *const carillon_value_names[] = {
   NULL,
   "HOST_LEFT_OUT",
   "WORK_SKIPPED",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "RUNS_TWICE",
   "OVERFLOW_UNSPECIFIED",
   "TRUNCATE",
   "FAIL",
@@ -8152,6 +8254,12 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   "CHILDREN",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "REPORT",
   "SUBJECT_UNSPECIFIED",
   "JOB",
   "MODULE",
@@ -8379,144 +8487,144 @@ const char *const carillon_value_names[] = {
 };
 
 const carillon_enum_rule carillon_enum_rules[] = {
-  {0, 11}, /* carillon.v1.Access.Role */
-  {11, 111}, /* carillon.v1.Warning.Code */
-  {122, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {125, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {128, 7}, /* carillon.v1.Deduplication.Conflict */
-  {135, 4}, /* carillon.v1.Target.Mode */
-  {139, 3}, /* carillon.v1.Isolation.Mode */
-  {142, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {153, 6}, /* carillon.v1.JobHealth.State */
-  {159, 22}, /* carillon.v1.JobHealth.Reason */
-  {181, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {184, 11}, /* carillon.v1.Operation.Kind */
-  {195, 6}, /* carillon.v1.Operation.State */
-  {201, 10}, /* carillon.v1.Execution.State */
-  {211, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {215, 11}, /* carillon.v1.Execution.Origin */
-  {226, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {230, 21}, /* carillon.v1.Waiting.Reason */
-  {251, 5}, /* carillon.v1.Waiting.Subject */
-  {256, 9}, /* carillon.v1.Attempt.Outcome */
-  {265, 5}, /* carillon.v1.ApprovalState.Decision */
-  {270, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {277, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {297, 4}, /* carillon.v1.LogLine.Stream */
-  {301, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {307, 7}, /* carillon.v1.Schedule.Overlap */
-  {314, 4}, /* carillon.v1.Schedule.CatchUp */
-  {318, 8}, /* carillon.v1.Interval.Unit */
-  {326, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {330, 12}, /* carillon.v1.Skip.Reason */
-  {342, 5}, /* carillon.v1.Hold.Scope */
-  {347, 3}, /* carillon.v1.LogChunk.Compression */
-  {350, 3}, /* carillon.v1.CrashReport.Evidence */
-  {353, 6}, /* carillon.v1.Worker.State */
-  {359, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {364, 8}, /* carillon.v1.ClusterMember.Role */
-  {372, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {376, 4}, /* carillon.v1.ClusterMember.Transport */
-  {380, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {386, 6}, /* carillon.v1.CertificateTerm.Use */
-  {392, 11}, /* carillon.v1.Alert.Kind */
-  {403, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {407, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {411, 4}, /* carillon.v1.Consumer.Mode */
-  {415, 3}, /* carillon.v1.Host.State */
-  {418, 6}, /* carillon.v1.Host.AwayReason */
-  {424, 3}, /* carillon.v1.Job.CleanupScope */
-  {427, 4}, /* carillon.v1.FlowStep.When */
-  {431, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {434, 8}, /* carillon.v1.JobRevision.Cause */
-  {442, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {446, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {451, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {455, 3}, /* carillon.v1.Module.State */
-  {458, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {465, 3}, /* carillon.v1.NoticeChannel.Format */
-  {468, 7}, /* carillon.v1.JobNotice.State */
+  {0, 17}, /* carillon.v1.Access.Role */
+  {17, 111}, /* carillon.v1.Warning.Code */
+  {128, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {131, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {134, 7}, /* carillon.v1.Deduplication.Conflict */
+  {141, 4}, /* carillon.v1.Target.Mode */
+  {145, 3}, /* carillon.v1.Isolation.Mode */
+  {148, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {159, 6}, /* carillon.v1.JobHealth.State */
+  {165, 28}, /* carillon.v1.JobHealth.Reason */
+  {193, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {196, 11}, /* carillon.v1.Operation.Kind */
+  {207, 6}, /* carillon.v1.Operation.State */
+  {213, 10}, /* carillon.v1.Execution.State */
+  {223, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {227, 11}, /* carillon.v1.Execution.Origin */
+  {238, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {242, 27}, /* carillon.v1.Waiting.Reason */
+  {269, 5}, /* carillon.v1.Waiting.Subject */
+  {274, 9}, /* carillon.v1.Attempt.Outcome */
+  {283, 5}, /* carillon.v1.ApprovalState.Decision */
+  {288, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {295, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {315, 4}, /* carillon.v1.LogLine.Stream */
+  {319, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {325, 7}, /* carillon.v1.Schedule.Overlap */
+  {332, 4}, /* carillon.v1.Schedule.CatchUp */
+  {336, 8}, /* carillon.v1.Interval.Unit */
+  {344, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {348, 12}, /* carillon.v1.Skip.Reason */
+  {360, 5}, /* carillon.v1.Hold.Scope */
+  {365, 3}, /* carillon.v1.LogChunk.Compression */
+  {368, 3}, /* carillon.v1.CrashReport.Evidence */
+  {371, 6}, /* carillon.v1.Worker.State */
+  {377, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {382, 8}, /* carillon.v1.ClusterMember.Role */
+  {390, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {394, 4}, /* carillon.v1.ClusterMember.Transport */
+  {398, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {404, 6}, /* carillon.v1.CertificateTerm.Use */
+  {410, 11}, /* carillon.v1.Alert.Kind */
+  {421, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {425, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {429, 4}, /* carillon.v1.Consumer.Mode */
+  {433, 3}, /* carillon.v1.Host.State */
+  {436, 6}, /* carillon.v1.Host.AwayReason */
+  {442, 3}, /* carillon.v1.Job.CleanupScope */
+  {445, 4}, /* carillon.v1.FlowStep.When */
+  {449, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {452, 8}, /* carillon.v1.JobRevision.Cause */
+  {460, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {464, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {469, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {473, 3}, /* carillon.v1.Module.State */
+  {476, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {483, 3}, /* carillon.v1.NoticeChannel.Format */
+  {486, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
-  [139] = "The cluster propagates only `traceparent`.",
-  [161] = "Tokens have no names. Use `id` and `principal`.",
-  [163] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [165] = "Roles belong to principals, not to tokens. Use a binding.",
-  [167] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
-  [168] = "RevokeToken deletes the token, so a revoked token is never returned.",
-  [177] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [178] = "Tokens have no labels. Select them by the name of their principal.",
-  [183] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
-  [188] = "This field is always empty, because only the caller knows the secret.",
-  [224] = "Bindings have no labels. Select them by the name of their principal.",
-  [232] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [476] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
-  [528] = "Use `start_time`, `end_time` and the times in `attempts`.",
-  [531] = "Executions have no versions. Use FollowExecution to receive each change.",
-  [568] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [669] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [683] = "The log of every attempt begins at offset 0.",
-  [697] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [703] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [704] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [705] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [710] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [794] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [803] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [869] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [1071] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [1078] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [1080] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1351] = "Send all requests that have no result again. None is applied twice.",
-  [1354] = "Use the results of log chunks to limit the rate of logs.",
-  [1387] = "Use the member `event` of the listener's payload.",
-  [1607] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1717] = "A session does not belong to any node.",
-  [1721] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1723] = "Use `create_time` and the `worker.*` events.",
-  [1726] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1754] = "Queues have no IDs. Use `name`.",
-  [1764] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1771] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1937] = "Use `address`, which also serves clients.",
-  [1954] = "Use `log_bytes` for the size of the log.",
-  [1955] = "Use Diagnose, which compares the clocks.",
-  [1957] = "Use the node's metrics.",
-  [1958] = "Use the node's metrics.",
-  [1959] = "Use the node's metrics.",
-  [1960] = "Use `log_bytes` for the size of the log.",
-  [1999] = "A cluster has no name. Use its ID in `cluster`.",
-  [2144] = "Use the time of the event `zones.updated`.",
-  [2165] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [2985] = "Use `Job.isolation`.",
-  [2990] = "Use `Job.labels`.",
-  [2998] = "Use `Job.description`.",
-  [3409] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3410] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3411] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3412] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3426] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3431] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3432] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3433] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3435] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3436] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3437] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3438] = "Use `retention`.",
-  [3439] = "Use `retention`.",
-  [3443] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3466] = NULL,
+  [145] = "The cluster propagates only `traceparent`.",
+  [167] = "Tokens have no names. Use `id` and `principal`.",
+  [169] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [171] = "Roles belong to principals, not to tokens. Use a binding.",
+  [173] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
+  [174] = "RevokeToken deletes the token, so a revoked token is never returned.",
+  [183] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [184] = "Tokens have no labels. Select them by the name of their principal.",
+  [189] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
+  [194] = "This field is always empty, because only the caller knows the secret.",
+  [230] = "Bindings have no labels. Select them by the name of their principal.",
+  [238] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [482] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
+  [534] = "Use `start_time`, `end_time` and the times in `attempts`.",
+  [537] = "Executions have no versions. Use FollowExecution to receive each change.",
+  [574] = "Masking leaves a marker in the text itself, so no list is needed.",
+  [681] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [695] = "The log of every attempt begins at offset 0.",
+  [709] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [715] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [716] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [717] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [722] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [806] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [815] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [881] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [1083] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [1090] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [1092] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1363] = "Send all requests that have no result again. None is applied twice.",
+  [1366] = "Use the results of log chunks to limit the rate of logs.",
+  [1399] = "Use the member `event` of the listener's payload.",
+  [1619] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1729] = "A session does not belong to any node.",
+  [1733] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1735] = "Use `create_time` and the `worker.*` events.",
+  [1738] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1782] = "Queues have no IDs. Use `name`.",
+  [1792] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1799] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1965] = "Use `address`, which also serves clients.",
+  [1982] = "Use `log_bytes` for the size of the log.",
+  [1983] = "Use Diagnose, which compares the clocks.",
+  [1985] = "Use the node's metrics.",
+  [1986] = "Use the node's metrics.",
+  [1987] = "Use the node's metrics.",
+  [1988] = "Use `log_bytes` for the size of the log.",
+  [2027] = "A cluster has no name. Use its ID in `cluster`.",
+  [2172] = "Use the time of the event `zones.updated`.",
+  [2193] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3020] = "Use `Job.isolation`.",
+  [3025] = "Use `Job.labels`.",
+  [3033] = "Use `Job.description`.",
+  [3444] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3445] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3446] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3447] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3461] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3466] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3467] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3468] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3470] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3471] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3472] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3473] = "Use `retention`.",
+  [3474] = "Use `retention`.",
+  [3478] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3501] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [192] = "Retention runs continuously, and is not an operation.",
-  [193] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [194] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [223] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [349] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [357] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [358] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [369] = "A node that is not a member is not listed.",
-  [475] = NULL,
+  [204] = "Retention runs continuously, and is not an operation.",
+  [205] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [206] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [235] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [367] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [375] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [376] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [387] = "A node that is not a member is not listed.",
+  [493] = NULL,
 };
