@@ -27,7 +27,7 @@ public struct AlertHistory: Sendable {
   public var heartbeats: [Instant] = []
   /// When weekly summaries arrived. They are not among the `messages`.
   public var summaries: [Instant] = []
-  /// When operators acknowledged the incident of a single job or consumer.
+  /// When operators acknowledged the incident of a job, a host or a consumer.
   public var acknowledgedSubjects: [(time: Instant, subject: String)] = []
   public var failures: [(time: Instant, job: String, output: String)] = []
   /// The runs that lasted for hours.
@@ -196,8 +196,8 @@ public struct AlertHistory: Sendable {
     }.sorted()
   }
 
-  /// A cancellation, an acknowledgement or the end of a silence allows one more message, and another fault
-  /// with the same incident three. An all-clear may use a message that the first day has left over.
+  /// A cancellation, an acknowledgement or the end of a silence allows one more message, and another
+  /// fault with the same incident three. An all-clear may use a message that the first day has left over.
   private func firstExcess(in thread: [Message], recurrences: [Instant]) -> Instant? {
     var (first, previous, spare) = (Instant.epoch, Instant.epoch, 0)
     var counts: [Int64: Int] = [:]

@@ -27,7 +27,7 @@ import Units
     #expect(node.machine.openIncidents.first?.acknowledgement != nil)
   }
 
-  /// Whatever the runs do and however late the leader looks, a failure is sent and the last word is right.
+  /// However late the leader looks, a failure is sent and the last word is right.
   @Test(arguments: 1..<16, 0..<4)
   func lateDecisionLosesNoFailure(failures: Int, lateness: Int) throws {
     var node = slowLeader()

@@ -68,10 +68,12 @@ final class SelfCheck {
     return responses.sorted { $0.lastLossTime ?? .epoch > $1.lastLossTime ?? .epoch }.filter {
       $0.verdict != .good && !$0.advisory && !["quorum", "workers"].contains($0.check)
     }.map {
-      ClusterFinding(
+      var finding = ClusterFinding(
         check: $0.check, subject: $0.subject.isEmpty ? $0.node : $0.subject,
         isSevere: $0.verdict == .bad, message: $0.finding,
         nextStep: $0.remedy)
+      finding.lastLoss = $0.lastLossTime
+      return finding
     }.filter { keys.insert($0.key).inserted }
   }
 }

@@ -19,6 +19,7 @@ extension Year {
       switch kind {
       case .absentHost, .absentFleetHost: ["hosts/\(host)"]
       case .lowDisk: ["disk/n1"]
+      case .deadLetters: ["dead-letters/\(Year.consumer)"]
       case .expiry: ["certificate/n1"]
       case .outage, .clockAhead, .skippedRuns: ["outage/cluster"]
       case .brokenMail, .brokenChannels: ["job/\(job.name)", "notices", "notices/pager"]
@@ -51,11 +52,12 @@ extension Year {
     let kind = deck.remove(at: Int(random.below(UInt64(deck.count))))
     let own: [YearOptions.Fault: YearJob] = [
       .imposedPause: .ledger, .forgottenQueue: .purge, .flapping: .sync, .worsening: .sync,
-      .slowThenHanging: .sync, .allowedLongRun: .crunch,
+      .slowThenHanging: .sync, .allowedLongRun: .crunch, .stoppedCron: .watched,
+      .failingUnderCron: .watched,
     ]
     // A live fleet run wakes the leader every few seconds, which is too slow to simulate for days.
     let others = jobs.filter {
-      ![YearJob.ledger.name, YearJob.crunch.name].contains($0.name)
+      ![YearJob.ledger, .crunch, .watched].map(\.name).contains($0.name)
         && (kind != .hanging || $0.hosts.count == 1)
     }
     let job = own[kind] ?? random.pick(others) ?? .sync
@@ -109,6 +111,9 @@ extension Year {
   private func repair(_ fault: ActiveFault) {
     switch fault.kind {
     case .outage: electLeader()
+    case .deadLetters:
+      request(.deleteConsumer, DeleteConsumerRequest(consumer: Year.consumer))
+      createConsumer()
     case .permanentPause, .forgottenPause, .imposedPause:
       request(.resumeSchedule, ResumeScheduleRequest(schedule: fault.job.scheduleName))
     case .forgottenFreeze: request(.unfreeze, UnfreezeRequest(freeze: fault.freeze))
@@ -152,7 +157,7 @@ extension Year {
   func react(to notification: JobNotice) {
     // The faults that get worse are always acknowledged while they are still mild.
     let isMild = faults.contains {
-      [.worsening, .slowThenHanging].contains($0.kind) && now < $0.start + .hours(30)
+      [.worsening, .slowThenHanging, .deadLetters].contains($0.kind) && now < $0.start + .hours(30)
     }
     guard !isUnusable, isMild || calmSince > Year.start && random.happens(100) else { return }
     let subject = notification.absentHost ?? notification.job
@@ -165,7 +170,7 @@ extension Year {
       log("an operator acknowledges \(id)")
       request(.acknowledgeIncident, AcknowledgeIncidentRequest(incident: id))
       history.acknowledgements.merge([notification.incidentKey: now], uniquingKeysWith: min)
-      if id == "job/\(subject)" { history.acknowledgedSubjects.append((now, subject)) }
+      history.acknowledgedSubjects.append((now, String(id.drop { $0 != "/" }.dropFirst())))
     } else {
       let end = now + hours(1...48)
       var silence = Silence(host: notification.absentHost ?? "", untilTime: end)

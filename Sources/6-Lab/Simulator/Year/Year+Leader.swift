@@ -21,6 +21,8 @@ extension Year {
 
   func lead() {
     runJobs()
+    reportCronRuns()
+    consume()
     if !options.without.contains(.watchdog) {
       repeat {
         if let command = leader.watchdog.examine(machine, at: now) { propose(command) }
@@ -208,7 +210,8 @@ extension JobNotice {
 
   fileprivate var items: [AlertHistory.Item] {
     let route = incident?.id.hasPrefix("notices") == true ? AlertHistory.brokenChannel : nil
-    return [route ?? job, absentHost].compactMap {
+    let consumer = incident?.id == "dead-letters/\(Year.consumer)" ? Year.consumer : nil
+    return [route ?? consumer ?? job, absentHost].compactMap {
       $0.map { ($0, incidentKey, kind == .recovered) }
     }
   }

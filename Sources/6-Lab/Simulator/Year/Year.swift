@@ -37,6 +37,10 @@ package final class Year {
   /// When each run began that is being held up.
   var heldSince: [RecordID: Instant] = [:]
 
+  var nextCronRun = Year.start + .hours(YearJob.watched.hour)
+  /// The wrapper's reports that the cluster has not accepted yet.
+  var spool: [ReportRunRequest] = []
+
   var machine: StateMachine { node.machine }
 
   /// Of every four seeds, two have one fault at a time, one has overlapping faults and one has none.
@@ -48,7 +52,7 @@ package final class Year {
     hasOverlappingFaults = seed % 4 == 2
     // A weekly job recovers so late that the messages about two faults would mix.
     let hasWeekly = seed % 4 == 2 || seed % 4 == 3 && options.faults.isEmpty
-    jobs = YearJob.ordinary + [.ledger, .crunch] + (hasWeekly ? [.weekly] : [])
+    jobs = YearJob.ordinary + [.ledger, .crunch, .watched] + (hasWeekly ? [.weekly] : [])
   }
 
   package var summary: String {
@@ -61,6 +65,7 @@ package final class Year {
     let end = Year.start + .hours(24 * options.days)
     while now < end, violations.isEmpty {
       changeFaults()
+      runCron()
       if !has(.outage) { lead() }
       var next = now + options.step
       if let time = machine.soonestWakeUp, time > now { next = min(next, time + .milliseconds(1)) }
@@ -99,7 +104,10 @@ package final class Year {
       UpdateNoticeSettingsRequest(settings: settings, updateMask: ["operators", "weekly_summary"]))
     let queue = Queue(name: YearJob.purge.queue, windows: YearJob.purge.windows)
     request(.updateQueue, UpdateQueueRequest(queue: queue))
-    for host in Set(jobs.flatMap(\.hosts)).sorted() { connect(host) }
+    for host in Set(jobs.flatMap(\.hosts)).sorted() where !YearJob.watched.hosts.contains(host) {
+      connect(host)
+    }
+    createConsumer()
     for job in jobs {
       request(.createJob, CreateJobRequest(job: job.definition))
       request(.createSchedule, CreateScheduleRequest(schedule: job.schedule))

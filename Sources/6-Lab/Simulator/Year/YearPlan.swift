@@ -4,7 +4,7 @@ package import Units
 package struct YearOptions: Sendable {
   package enum Fault: String, CaseIterable, Sendable {
     case newLeader, timedPause, timedFreeze, permanentPause, maintenance, allowedLongRun
-    case worsening, slowThenHanging
+    case worsening, slowThenHanging, deadLetters, stoppedCron, failingUnderCron
     case failing, flapping, hanging, imposedPause, skippedRuns, absentHost, absentFleetHost
     case lowDisk, outage, clockAhead, expiry, brokenMail, brokenChannels
     case forgottenPause, forgottenDisable, forgottenQueue, forgottenFreeze
@@ -58,6 +58,8 @@ struct YearJob {
   static let ledger = YearJob(name: "ledger", hosts: ["app"], period: 24, hour: 5)
   static let crunch = YearJob(
     name: "crunch", hosts: ["app"], period: 6, hour: 1, longerThan: .hours(20))
+  /// Cron starts this job on a host without a worker.
+  static let watched = YearJob(name: "watched", hosts: ["old"], period: 8, hour: 2)
   static let weekly = YearJob(name: "weekly", hosts: ["db"], period: 168, hour: 7)
 
   var scheduleName: String { "\(name)/every" }
@@ -74,6 +76,7 @@ struct YearJob {
     job.notify = successWithin.map {
       NotifyPolicy(to: ["ana@example.org", "pager"], successWithin: $0)
     }
+    if name == Self.watched.name { (job.watched, job.placement) = (true, nil) }
     if let longerThan { job.notify = NotifyPolicy(longerThan: longerThan) }
     return job
   }

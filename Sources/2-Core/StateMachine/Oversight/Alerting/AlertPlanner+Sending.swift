@@ -91,7 +91,7 @@ extension AlertPlanner {
     check(table.heldByThread[delivery.thread].union(repeated).subtracting([id]))
   }
 
-  /// Sends the output of a relapse by itself if its alert is held back, because the relapse may end first.
+  /// Sends the output of a relapse whose alert is held back, because the relapse may end first.
   mutating func sendOutput(_ notification: JobNotice) {
     let wanted = subscribers { $0.includes(.output) }
     for delivery in source.deliveries

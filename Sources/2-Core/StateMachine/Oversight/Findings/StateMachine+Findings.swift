@@ -62,6 +62,7 @@ extension StateMachine {
       add(
         "dead-letters", letters.consumer, report.alert(about: letters),
         isSevere: letters.expired > 0)
+      found[found.count - 1].finding.lastLoss = letters.lastLoss
     }
     for token in report.tokens {
       add("tokens", token.id, report.alert(about: token), isSevere: token.end - now <= .hours(24))
