@@ -2,7 +2,9 @@
 
 import names
 
-ROLES = dict(enumerate(["unspecified", "viewer", "operator", "publisher", "worker", "admin", "anyone"]))
+ROLES = dict(
+    enumerate(["unspecified", "viewer", "operator", "publisher", "worker", "admin", "anyone"])
+)
 ROLES |= {7: "runner", 8: "backup", 16: "reporter"}
 
 

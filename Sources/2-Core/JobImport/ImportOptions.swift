@@ -21,6 +21,8 @@ public struct ImportOptions: Sendable {
   public var flavorReason: String? = "assumed by default"
   public var overlap: Schedule.Overlap?
   public var catchUp: Schedule.CatchUp?
+  /// Whether the jobs are watched, and so remain in cron.
+  public var watches = false
   public var isZone: @Sendable (String) -> Bool = { _ in true }
 
   public init() {}
@@ -38,7 +40,7 @@ public struct ImportOptions: Sendable {
   var namePrefix: String { scope.isEmpty ? "" : JobName.distinct(scope) + "-" }
 
   /// Like `namePrefix`, but never with a hash.
-  var readablePrefix: String {
+  public var readablePrefix: String {
     let plain = JobName.slug(scope, keeping: "._")
     return plain.isEmpty ? "" : plain + "-"
   }

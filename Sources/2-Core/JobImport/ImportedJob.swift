@@ -43,6 +43,8 @@ public struct ImportedJob: Sendable {
     /// The command as Debian's cron parses it, so that a line has the same identity in every
     /// flavor.
     var command: String
+    /// The index of the line in its file, and the command as it is written there.
+    var position: (index: Int, text: WrappedLine)?
   }
 
   enum RecipientSource: Sendable {
@@ -71,7 +73,8 @@ public struct ImportedJob: Sendable {
       // The name contains a hash if the unit's name had to be changed.
       words = timer.hasSuffix(unit) ? String(timer) : JobName.slug(String(unit), keeping: ".")
     }
-    title = options.readablePrefix + (words.isEmpty ? "job" : words)
+    let wrapped = line?.position?.text.job.map(String.init)
+    title = wrapped ?? options.readablePrefix + (words.isEmpty ? "job" : words)
     self.job.name = title
     self.job.labels = [Label(Self.setLabel, set)]
     for (index, var schedule) in schedules.enumerated() {
@@ -143,6 +146,10 @@ extension Job {
 
   /// Whether the job still has the pause with which the import created it.
   public var isNewlyImported: Bool { enabled == false && disabled == nil }
+
+  public var awaitsImportEnable: Bool {
+    enabled == false && disabled?.note.hasPrefix(JobStop.importNote) != false
+  }
 
   /// The job's import set, or nil if the job was not imported.
   public var importSet: String? { labels.first { $0.key == ImportedJob.setLabel }?.value }

@@ -95,6 +95,13 @@ public struct JobMerge: Sendable {
       job.labels = job.labels.filter { $0.key != ImportedJob.setLabel } + one.job.labels
       mask.insert("labels")
     }
+    // A job that is enabled has been handed over, and stays that way.
+    if result.options.watches, job.enabled == false, !job.watched || job.awaitsImportEnable {
+      (job.watched, job.enabled) = (true, job.awaitsImportEnable)
+      mask.formUnion(["watched", "enabled"])
+      differences.append(
+        Difference(field: "watched", current: "", imported: "true", outcome: .changed))
+    }
     (record[.job], record[.identity]) = (JobName.hash(job.name), one.identity)
     (record[.scope], record[.origin]) = (JobName.hash(result.options.scope), one.origin)
     record[.earlierDefaults] = isEarlier ? "1" : nil

@@ -381,7 +381,9 @@ method(
         "validate_only": Tested(WATCHED + "invalidReportChangesNothing"),
         "no_output": Tested(WATCHED + "outputIsMailedOnlyIfTheCommandWroteSome"),
         "log": Tested(WRAPPER + "test_long_output_passes_whole_and_the_log_keeps_both_ends"),
-        "log_text": Tested(WRAPPER + "test_program_reports_over_rest_and_a_small_log_keeps_its_end"),
+        "log_text": Tested(
+            WRAPPER + "test_program_reports_over_rest_and_a_small_log_keeps_its_end"
+        ),
         **dict.fromkeys(["host", "duration"], Tested(WATCHED + "reportBecomesTheScheduledRun")),
         **dict.fromkeys(
             ["exit_code", "error", "signal", "lost"],

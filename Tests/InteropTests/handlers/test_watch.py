@@ -72,7 +72,9 @@ class WrapperTests(WatchCase):
     def start(self, *command, job="a", flags=(), **variables):
         pipes = dict.fromkeys(["stdin", "stdout", "stderr"], subprocess.PIPE)
         words = [CTL, "watch", job, *flags, "--", *command]
-        process = self.enterContext(subprocess.Popen(words, env=self.variables | variables, **pipes))
+        process = self.enterContext(
+            subprocess.Popen(words, env=self.variables | variables, **pipes)
+        )
         self.addCleanup(process.terminate)
         return process
 
@@ -106,7 +108,12 @@ class WrapperTests(WatchCase):
     def test_program_reports_over_rest_and_a_small_log_keeps_its_end(self):
         self.ctl("job", "update", "a", "--log-size", "1KiB")
         text = "first\n" + "line\n" * 500 + "last card-77\n"
-        report = {"runId": "1", "startTime": "2020-01-01T00:00:00Z", "duration": "2s", "logText": text}
+        report = {
+            "runId": "1",
+            "startTime": "2020-01-01T00:00:00Z",
+            "duration": "2s",
+            "logText": text,
+        }
         execution = self.api.ok("POST", "/jobs/a:report", report)["execution"]
         self.api.ok("POST", "/jobs/a:report", report)
         self.assertEqual([run["endTime"] for run in self.runs("a")], ["2020-01-01T00:00:02Z"])
@@ -133,7 +140,9 @@ class WrapperTests(WatchCase):
         for count, (script, number, status, error) in enumerate(cases, 1):
             process = self.start("sh", "-c", script)
             process.stdout.readline()
-            eventually("the start", lambda: self.runs("a")[-1:] and "endTime" not in self.runs("a")[-1])
+            eventually(
+                "the start", lambda: self.runs("a")[-1:] and "endTime" not in self.runs("a")[-1]
+            )
             process.send_signal(number)
             self.assertEqual(process.wait(10), status)
             self.assertIn(error, self.ended_runs("a", count)[-1]["error"])
@@ -166,7 +175,20 @@ class WrapperTests(WatchCase):
         if os.geteuid() != 0:
             self.skipTest("a read-only mount needs root")
         script = 'for d in /var/tmp "$HOME"; do mount -o bind,ro "$d" "$d"; done; exec "$@"'
-        words = ["unshare", "--mount", "sh", "-ec", script, "sh", CTL, "watch", "a", "--", "echo", "ran"]
+        words = [
+            "unshare",
+            "--mount",
+            "sh",
+            "-ec",
+            script,
+            "sh",
+            CTL,
+            "watch",
+            "a",
+            "--",
+            "echo",
+            "ran",
+        ]
         done = subprocess.run(words, env=self.variables, capture_output=True)
         self.assertEqual((done.stdout, done.stderr, self.kept()), (b"ran\n", b"", []))
         self.assertEqual(self.ended_runs("a", 1)[0]["state"], "COMPLETED")
@@ -186,7 +208,9 @@ class WrapperTests(WatchCase):
         self.watch("true")
         self.assertEqual(len(self.kept()), 100)
         self.configure({"token": token})
-        subprocess.run([CTL, "watch", "a", "--check"], env=self.variables, check=True, capture_output=True)
+        subprocess.run(
+            [CTL, "watch", "a", "--check"], env=self.variables, check=True, capture_output=True
+        )
         listed = self.ctl("execution", "list", "-o", "name", **admin).stdout.split()
         self.assertEqual((len(listed), self.kept()), (2, []))
 
@@ -214,7 +238,9 @@ class CronTests(WatchCase):
             eventually("the reports", until)
         (start,) = (self.home / "starts").read_text().split()
         self.assertLess(float(start) - began, 5)
-        mails = {file.name: file.read_text().split("\n\n", 1)[1] for file in self.home.glob("mail.*")}
+        mails = {
+            file.name: file.read_text().split("\n\n", 1)[1] for file in self.home.glob("mail.*")
+        }
         return mails, sorted(statuses.read_text().splitlines())
 
     def test_cron_sees_the_same_with_the_cluster_up_hanging_and_down(self):
@@ -255,7 +281,9 @@ class CronTests(WatchCase):
         self.assertIn("host went down", runs[0]["error"])
 
     def test_import_wraps_once_and_enable_hands_the_job_over(self):
-        original = "# a note\n0 2 * * *\troot  /bin/echo one\n\n5 2 * * * root echo 'two' | cat%in\nbad\n"
+        original = (
+            "# a note\n0 2 * * *\troot  /bin/echo one\n\n5 2 * * * root echo 'two' | cat%in\nbad\n"
+        )
         done = self.load(original, "--watch", format="system")
         jobs = self.jobs()
         one, two = sorted(jobs, key=lambda name: jobs[name]["command"])
@@ -269,7 +297,9 @@ class CronTests(WatchCase):
         self.assertEqual(self.jobs(), jobs)
         self.assertTrue(all(job["watched"] and job["enabled"] for job in jobs.values()))
 
-        check, enable = (re.search(rf"\S*clusterctl {x}.*", done.stderr)[0] for x in ("watch", "import en"))
+        check, enable = (
+            re.search(rf"\S*clusterctl {x}.*", done.stderr)[0] for x in ("watch", "import en")
+        )
         subprocess.run(shlex.split(check), env=self.variables, check=True, capture_output=True)
         line = [CTL, "watch", one, "--", "true"]
         subprocess.run(line, env=self.variables, check=True)

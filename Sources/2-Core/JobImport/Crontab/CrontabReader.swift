@@ -34,6 +34,7 @@ extension Import {
         guard isValid else {
           throw Unimportable("the line is not valid UTF-8; save the file as UTF-8")
         }
+        reader.lineIndex = index
         let notes = try reader.read(text, below: comments, at: position, into: &self)
         for note in notes { warn("\(position): \(note)") }
         if index == file.lines.count - 1 {
@@ -85,6 +86,7 @@ struct CrontabReader {
   /// Set for the scripts in a directory such as /etc/cron.daily. It is the first word of their job
   /// names.
   var period: String?
+  var lineIndex = 0
   private let file: String
   private let format: CrontabFormat
   private let options: ImportOptions
@@ -114,6 +116,9 @@ struct CrontabReader {
         guard result.admit(Label(variable.name, variable.value), at: location) else { return [] }
         return variable.notes + (try assign(variable.value, to: variable.name))
       }
+      if options.watches {
+        throw Unimportable("cron reads this line as a variable, and never runs it")
+      }
       notes.append(
         """
         cron reads this whole line as a variable assignment, but it is imported as a job in the \
@@ -141,7 +146,12 @@ struct CrontabReader {
           "unknown time zone \(zone.cited) in CRON_TZ; use a name such as Europe/Berlin")
       }
       schedules = [Schedule(expression, in: zone.isEmpty ? options.zone : zone)]
-      schedules[0].spread = randomDelay
+      // A spread would move the scheduled time, possibly past the time at which cron starts the run.
+      if options.watches {
+        schedules[0].jitter = randomDelay
+      } else {
+        schedules[0].spread = randomDelay
+      }
       job.orderGroup = set
     }
     var one = ImportedJob(
@@ -224,6 +234,8 @@ struct CrontabReader {
       notes.append(
         "\(rest.popWord()) is treated as an option of cronie or BSD cron, and is ignored")
     }
+    let written = WrappedLine(rest, shell: variables["SHELL"] ?? "")
+    rest = written.plain
     let (field, shell) = (CrontabCommand(rest, flavor: options.flavor), variables["SHELL"] ?? "")
     guard !field.command.isEmpty, field.command.unicodeScalars.first != "#" else {
       throw Unimportable("the line has no command")
@@ -256,7 +268,12 @@ struct CrontabReader {
       + JobName.hashed(
         command: debian.trimmedAtEnd, identity: [options.scope, job.user, job.input])
     let words = (period.map { [$0] } ?? []) + CommandTitle.words(of: debian)
-    return (job, ImportedJob.Line(file: file, titleWords: words, nameWords: words, command: debian))
+    return (
+      job,
+      ImportedJob.Line(
+        file: file, titleWords: words, nameWords: words, command: debian,
+        position: (lineIndex, written))
+    )
   }
 
   /// The value of cronie's `RANDOM_DELAY`. The resulting delay is the same for every run.

@@ -169,6 +169,13 @@ package struct Cluster {
     }
   }
 
+  /// The text of a context file that leads to this cluster.
+  package var contextFile: String {
+    let endpoints = context.addresses.map { "\"\($0)\"" }.joined(separator: ", ")
+    let authority = options.certificates == nil ? "" : #", "authority": "authority.pem""#
+    return "{\"endpoints\": [\(endpoints)]\(authority)}"
+  }
+
   package func close() async { await client.close() }
 }
 

@@ -14,10 +14,14 @@ struct ImportCrontab: AsyncParsableCommand {
       New jobs are paused until you run 'clusterctl import enable', so that nothing runs both \
       here and under cron.
 
+      With --watch, cron keeps starting the jobs, and the cluster only records their runs and sends \
+      alerts. The command prints the crontab with 'clusterctl watch' around each command.
+
       Examples:
         crontab -l | clusterctl import crontab - --format user --on db1 --dry-run
         clusterctl import crontab /etc/crontab /etc/cron.d --format system --on db1
         clusterctl import crontab /etc/cron.daily --on db1
+        clusterctl import crontab ada.cron --format user --on db1 --watch > ada.watched
       """)
 
   enum Format: String, ExpressibleByArgument, CaseIterable { case user, system }
@@ -57,6 +61,7 @@ struct ImportCrontab: AsyncParsableCommand {
       """
   )
   var mailOutput: Bool?
+  @Flag(help: "Only watch the jobs, and print the wrapped crontab to install.") var watch = false
   @OptionGroup var flags: ImportFlags
 
   /// The scripts in a directory such as /etc/cron.daily.
@@ -72,6 +77,13 @@ struct ImportCrontab: AsyncParsableCommand {
     if user != nil, format == .system {
       throw ValidationError(
         "--user cannot be used with --format system, where each line names its user")
+    }
+    if watch,
+      flags.out != nil || files.count != 1
+        || HostFiles.isDirectory(HostFiles.resolved(files[0]) ?? "")
+        || Self.scripts(at: files[0]) != nil
+    {
+      throw ValidationError("--watch needs exactly one crontab file, and cannot be used with --out")
     }
     if user == "" { throw ValidationError("--user must not be empty") }
     if format == nil, files.contains(where: { Self.scripts(at: $0) == nil }) {
@@ -107,7 +119,7 @@ struct ImportCrontab: AsyncParsableCommand {
       crontabs.append((name, bytes))
     }
     var result = try flags.begin { options in
-      options.mailsOutput = mailOutput
+      (options.mailsOutput, options.watches) = (mailOutput, watch)
       (options.flavor, options.flavorReason) = flavor(of: crontabs)
     }
     for warning in warnings { result.warn(warning) }
@@ -137,7 +149,7 @@ struct ImportCrontab: AsyncParsableCommand {
     let steps =
       (crontabs.isEmpty ? [] : ["remove these lines from cron"])
       + (folders.isEmpty ? [] : ["stop cron and anacron from running the scripts in \(names)"])
-    try await ImportRun(flags: flags, global: global)
+    try await ImportRun(flags: flags, global: global, crontab: watch ? crontabs[0].bytes : nil)
       .finish(result, switchOff: steps.joined(separator: " and "))
   }
 

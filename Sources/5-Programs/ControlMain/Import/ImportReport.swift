@@ -1,6 +1,7 @@
 internal import Control
 internal import JobImport
 internal import Messages
+internal import Units
 
 /// The outcome of an import or of its dry run.
 struct ImportReport {
@@ -20,6 +21,8 @@ struct ImportReport {
   var steps: [String] = []
   /// The command that runs one of the paused jobs.
   var trial: String?
+  /// The wrapped crontab, with --watch.
+  var crontab: Bytes?
   /// Whether the cluster also sends the operators a failure that would go only to accounts' names.
   var accountsReachOperators = false
 
@@ -43,7 +46,8 @@ struct ImportReport {
     case .name, .table, .wide:
       Terminal.warn(result.warnings)
       let lines = format == .name ? jobs.map(\.name) : lines(isWide: format == .wide)
-      if !lines.isEmpty { Terminal.print(lines.joined(separator: "\n")) }
+      let print = crontab == nil || format == .name ? Terminal.print : Terminal.printError
+      if !lines.isEmpty { print(lines.joined(separator: "\n")) }
     }
   }
 
@@ -61,7 +65,8 @@ struct ImportReport {
     let members = (always + optional.filter { !$0.1.isEmpty }).map {
       "\"\($0)\":[\($1.joined(separator: ","))]"
     }
-    return "{\(members.joined(separator: ","))}"
+    let wrapped = crontab.map { ",\"crontab\":" + quoted([String(decoding: $0, as: UTF8.self)])[0] }
+    return "{\(members.joined(separator: ","))\(wrapped ?? "")}"
   }
 
   private static func json(_ merge: JobMerge) -> [String] {
@@ -138,7 +143,15 @@ struct ImportReport {
       )
     }
     if let trial { lines += ["To try a job while it is paused, run:", "  " + trial] }
-    if !steps.isEmpty {
+    if crontab != nil {
+      let advice = [
+        "On the host, create ~/.config/carillon-watch (or /etc/carillon-watch for all users), and in it run:",
+        "With TLS, copy the CA certificate there as authority.pem. With access control, add a token:",
+        "Check the setup as the crontab's user, and then install the wrapped crontab:",
+        "To hand the jobs over later, add a worker to the host, remove their lines from cron, and run:",
+      ]
+      lines += zip(advice, steps).flatMap { [$0, "  " + $1] }
+    } else if !steps.isEmpty {
       lines +=
         ["New jobs are paused. To start them, \(switchOff), then run:"] + steps.map { "  " + $0 }
     }

@@ -1,6 +1,7 @@
 internal import Control
 internal import JobImport
 internal import Messages
+internal import Sandbox
 internal import StateMachine
 internal import Units
 
@@ -8,6 +9,8 @@ internal import Units
 struct ImportRun {
   let flags: ImportFlags
   let global: GlobalOptions
+  /// The crontab to wrap, with --watch.
+  var crontab: Bytes?
 
   /// A dry run works without a cluster, so it does not wait long for one.
   private static let dryRunTimeout = TimeSpan.seconds(3)
@@ -29,7 +32,9 @@ struct ImportRun {
           : "see the warnings above for the reasons",
         status: .data)
     }
+    var context = ""
     if flags.out == nil, let (cluster, version) = try await connect(&report) {
+      context = cluster.contextFile
       do {
         try await send(
           &report, to: cluster, version: UInt32(clamping: version))
@@ -48,6 +53,7 @@ struct ImportRun {
         }
       }
     }
+    if let crontab { return try showWrapped(crontab, &report, context: context) }
     let paused = report.jobs.filter(\.awaitsImportEnable)
     let sets = Set(paused.compactMap(\.importSet)).sorted()
     if !sets.isEmpty, !flags.dryRun {
@@ -58,6 +64,26 @@ struct ImportRun {
       }
     }
     report.show(as: global.outputFormat)
+  }
+
+  /// Standard output gets only the crontab, so that it can be redirected to a file.
+  private func showWrapped(_ crontab: Bytes, _ report: inout ImportReport, context: String) throws {
+    let program = HostFiles.resolved("/proc/self/exe") ?? "/usr/bin/clusterctl"
+    let names = report.jobs.filter { $0.watched || $0.enabled == false }.map(\.name)
+    let wrapped = report.result.wrap(crontab: crontab, program: program, watched: Set(names))
+    report.crontab = wrapped
+    if let first = names.first, let set = report.jobs[0].importSet, !flags.dryRun {
+      // A binding has room for only 64 names.
+      let patterns = names.count <= 64 ? names : ["'\(report.result.options.readablePrefix)*'"]
+      report.steps = [
+        "echo '\(context)' > context.json",
+        "clusterctl access grant watch-\(set) reporter --name \(patterns.joined(separator: " --name ")) -o name\(connection) > token",
+        "\(JoinLine.quoted(program)) watch \(first) --check",
+        "clusterctl import enable \(set)\(connection)",
+      ]
+    }
+    report.show(as: global.outputFormat)
+    if [.table, .wide].contains(global.outputFormat) { try Terminal.printData(wrapped) }
   }
 
   /// Returns the cluster and its machine version, or nil for a dry run that cannot reach it.
@@ -125,7 +151,7 @@ struct ImportRun {
     report.accountsReachOperators = version.follows(.importAdvice)
     var warnings: [String?] = []
     if report.changes?.contains(.created) != false {
-      warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster))
+      if crontab == nil { warnings.append(await ImportAdvice.slots(of: flags.host, on: cluster)) }
       if let cluster, version.follows(.operators) {
         warnings += await ImportAdvice.monitoring(of: cluster)
       }

@@ -13,6 +13,8 @@ struct ImportEnable: ClusterCommand {
       already passed are not run, and runs that were queued while a job was paused are cancelled. A job \
       that was disabled manually stays disabled.
 
+      A watched job is handed over with its history, after you confirm that its wrapped line is gone.
+
       Examples:
         clusterctl import enable db1-user-alice
         clusterctl import enable db1-cron-crontab db1-timer-logrotate
@@ -22,9 +24,26 @@ struct ImportEnable: ClusterCommand {
   @OptionGroup var sets: ImportSets
   @Flag(help: "Start the runs that have been waiting for these jobs, instead of cancelling them.")
   var keepWaiting = false
+  @OptionGroup var confirmation: Confirmation
 
   func run(on cluster: Cluster) async throws {
+    let watched = try await cluster.allJobs().filter {
+      $0.watched && sets.sets.contains($0.importSet ?? "")
+    }
+    if !watched.isEmpty {
+      try confirmation.ask(
+        """
+        let the cluster start \(NumberText.count(UInt64(watched.count), "watched job")); any line \
+        that is still in the crontab will then run twice
+        """)
+    }
     try await sets.change("enabled", on: cluster) { [keepWaiting] job, cluster in
+      var job = job
+      if job.watched {
+        job.watched = false
+        job = try await ImportApplier(cluster: cluster).update(job, mask: ["watched"])
+        if job.enabled != false { return job }
+      }
       guard job.awaitsImportEnable else {
         if job.enabled == false {
           Terminal.warn([
@@ -129,11 +148,5 @@ struct ImportSets: ParsableArguments {
         "\(NumberText.count(UInt64(names.count), "job")) \(verb), \(jobs.count - names.count) unchanged"
       ]
     }
-  }
-}
-
-extension Job {
-  var awaitsImportEnable: Bool {
-    enabled == false && disabled?.note.hasPrefix(JobStop.importNote) != false
   }
 }
