@@ -28,7 +28,7 @@ GREETING = hello there
 MAILTO=plain
 @reboot /bin/echo plain words
 MAILTO=syntax
-@reboot	cd / && echo "$GREETING" 'from' $PWD | tr a-z A-Z; echo oops >&2; echo 100\% a\\\\b; exit 3 # why
+@reboot	cd / && echo "$GREETING" 'from' $PWD | tr a-z A-Z; echo oops >&2; echo 100\% a\\\\z; exit 3 # why
 MAILTO=input
 @reboot tac%first%it's second
 MAILTO=background
@@ -248,7 +248,7 @@ class CronTests(WatchCase):
         original = f"SHELL={self.folder}/shell\nHOME={self.home}\n{CRONTAB}"
         wrapped = self.load(original, "--watch").stdout
         expected = self.boot(original)
-        self.assertEqual(expected[0]["mail.syntax"], "HELLO THERE FROM /\noops\n100% a\\b\n")
+        self.assertEqual(expected[0]["mail.syntax"], "HELLO THERE FROM /\noops\n100% a\\z\n")
         self.assertIn("syntax: status 3", expected[1])
 
         def is_sent():
