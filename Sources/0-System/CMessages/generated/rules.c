@@ -3168,8 +3168,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 2, 8, 0},
   {11, 0, 2, 8, 0},
   {11, 0, 0, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -3244,6 +3244,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 139, 4, 0, 0},
   {11, 435, 4, 0, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {11, 0, 2, 0, 0},
   {11, 0, 0, 0, 0},
@@ -3254,6 +3255,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 1, 0, 0},
   {11, 0, 1, 0, 0},
   {11, 0, 2, 0, 0},
+  {12, 0, 2, 0, 0},
+  {12, 0, 1, 0, 0},
+  {12, 0, 0, 1, 0},
+  {12, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 432, 4, 0, 0},
   {9, 0, 0, 0, 0},
@@ -6667,8 +6672,8 @@ const char *const carillon_field_names[] = {
   "heartbeat_error",
   "heartbeat_withheld_reason",
   "operators",
-  NULL,
-  NULL,
+  "weekly_summary",
+  "summary_time",
   NULL,
   NULL,
   NULL,
@@ -6743,6 +6748,7 @@ const char *const carillon_field_names[] = {
   "shortened",
   "changes",
   "incident",
+  "summary",
   NULL,
   "id",
   "start_time",
@@ -6753,6 +6759,10 @@ const char *const carillon_field_names[] = {
   "severe",
   "after_silence",
   "paused_schedule",
+  "new_output",
+  "ended_acknowledgement",
+  "threatened_jobs",
+  "cluster",
   NULL,
   "settings",
   "update_mask",
@@ -7432,56 +7442,56 @@ const carillon_message_rule carillon_message_rules[] = {
   {3122, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
   {3125, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
   {3132, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3139, 41, 11, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3139, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
   {3180, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3211, 31, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3242, 10, 11, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3252, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3252, 5, 11, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3257, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3260, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3262, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3265, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3268, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3273, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3277, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3283, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3286, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3289, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3291, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3293, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3295, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3309, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3329, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3334, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3337, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3341, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3344, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3349, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3352, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3354, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3375, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3378, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3380, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3385, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3388, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3393, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3397, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3399, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3401, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3405, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3409, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3414, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3417, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3421, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3426, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3428, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3432, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3479, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3485, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3485, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3490, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3493, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {3211, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3243, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3257, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3257, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3262, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3265, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3267, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3270, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3273, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3278, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3282, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3288, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3291, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3294, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3296, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3298, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3300, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3314, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3334, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3339, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3342, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3346, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3349, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3354, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3357, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3359, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3380, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3383, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3385, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3390, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3393, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3398, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3402, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3404, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3406, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3410, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3414, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3419, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3422, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3426, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3431, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3433, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3437, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3484, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3490, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3490, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3495, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3498, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7643,6 +7653,7 @@ const uint16_t carillon_value_rules[] = {
   10,
   10,
   11,
+  12,
   0,
   65535,
   65535,
@@ -8138,6 +8149,7 @@ const char *const carillon_value_names[] = {
   "OUTPUT",
   "WORKER_LOST",
   "CLUSTER",
+  "SUMMARY",
   "STATE_UNSPECIFIED",
   "HEALTHY",
   "FAILING",
@@ -8482,56 +8494,56 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {134, 7}, /* carillon.v1.Deduplication.Conflict */
   {141, 4}, /* carillon.v1.Target.Mode */
   {145, 3}, /* carillon.v1.Isolation.Mode */
-  {148, 10}, /* carillon.v1.NotifyPolicy.Kind */
-  {158, 6}, /* carillon.v1.JobHealth.State */
-  {164, 28}, /* carillon.v1.JobHealth.Reason */
-  {192, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {195, 11}, /* carillon.v1.Operation.Kind */
-  {206, 6}, /* carillon.v1.Operation.State */
-  {212, 10}, /* carillon.v1.Execution.State */
-  {222, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {226, 11}, /* carillon.v1.Execution.Origin */
-  {237, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {241, 27}, /* carillon.v1.Waiting.Reason */
-  {268, 5}, /* carillon.v1.Waiting.Subject */
-  {273, 9}, /* carillon.v1.Attempt.Outcome */
-  {282, 5}, /* carillon.v1.ApprovalState.Decision */
-  {287, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {294, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {314, 4}, /* carillon.v1.LogLine.Stream */
-  {318, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {324, 7}, /* carillon.v1.Schedule.Overlap */
-  {331, 4}, /* carillon.v1.Schedule.CatchUp */
-  {335, 8}, /* carillon.v1.Interval.Unit */
-  {343, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {347, 12}, /* carillon.v1.Skip.Reason */
-  {359, 5}, /* carillon.v1.Hold.Scope */
-  {364, 3}, /* carillon.v1.LogChunk.Compression */
-  {367, 3}, /* carillon.v1.CrashReport.Evidence */
-  {370, 6}, /* carillon.v1.Worker.State */
-  {376, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {381, 8}, /* carillon.v1.ClusterMember.Role */
-  {389, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {393, 4}, /* carillon.v1.ClusterMember.Transport */
-  {397, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {403, 6}, /* carillon.v1.CertificateTerm.Use */
-  {409, 11}, /* carillon.v1.Alert.Kind */
-  {420, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {424, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {428, 4}, /* carillon.v1.Consumer.Mode */
-  {432, 3}, /* carillon.v1.Host.State */
-  {435, 6}, /* carillon.v1.Host.AwayReason */
-  {441, 3}, /* carillon.v1.Job.CleanupScope */
-  {444, 4}, /* carillon.v1.FlowStep.When */
-  {448, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {451, 8}, /* carillon.v1.JobRevision.Cause */
-  {459, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {463, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {468, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {472, 3}, /* carillon.v1.Module.State */
-  {475, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {482, 3}, /* carillon.v1.NoticeChannel.Format */
-  {485, 7}, /* carillon.v1.JobNotice.State */
+  {148, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {159, 6}, /* carillon.v1.JobHealth.State */
+  {165, 28}, /* carillon.v1.JobHealth.Reason */
+  {193, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {196, 11}, /* carillon.v1.Operation.Kind */
+  {207, 6}, /* carillon.v1.Operation.State */
+  {213, 10}, /* carillon.v1.Execution.State */
+  {223, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {227, 11}, /* carillon.v1.Execution.Origin */
+  {238, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {242, 27}, /* carillon.v1.Waiting.Reason */
+  {269, 5}, /* carillon.v1.Waiting.Subject */
+  {274, 9}, /* carillon.v1.Attempt.Outcome */
+  {283, 5}, /* carillon.v1.ApprovalState.Decision */
+  {288, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {295, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {315, 4}, /* carillon.v1.LogLine.Stream */
+  {319, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {325, 7}, /* carillon.v1.Schedule.Overlap */
+  {332, 4}, /* carillon.v1.Schedule.CatchUp */
+  {336, 8}, /* carillon.v1.Interval.Unit */
+  {344, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {348, 12}, /* carillon.v1.Skip.Reason */
+  {360, 5}, /* carillon.v1.Hold.Scope */
+  {365, 3}, /* carillon.v1.LogChunk.Compression */
+  {368, 3}, /* carillon.v1.CrashReport.Evidence */
+  {371, 6}, /* carillon.v1.Worker.State */
+  {377, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {382, 8}, /* carillon.v1.ClusterMember.Role */
+  {390, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {394, 4}, /* carillon.v1.ClusterMember.Transport */
+  {398, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {404, 6}, /* carillon.v1.CertificateTerm.Use */
+  {410, 11}, /* carillon.v1.Alert.Kind */
+  {421, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {425, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {429, 4}, /* carillon.v1.Consumer.Mode */
+  {433, 3}, /* carillon.v1.Host.State */
+  {436, 6}, /* carillon.v1.Host.AwayReason */
+  {442, 3}, /* carillon.v1.Job.CleanupScope */
+  {445, 4}, /* carillon.v1.FlowStep.When */
+  {449, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {452, 8}, /* carillon.v1.JobRevision.Cause */
+  {460, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {464, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {469, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {473, 3}, /* carillon.v1.Module.State */
+  {476, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {483, 3}, /* carillon.v1.NoticeChannel.Format */
+  {486, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8588,31 +8600,31 @@ const char *const carillon_field_deprecations[] = {
   [3020] = "Use `Job.isolation`.",
   [3025] = "Use `Job.labels`.",
   [3033] = "Use `Job.description`.",
-  [3439] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3440] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3441] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3442] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3456] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3461] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3462] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3463] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3465] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3466] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3467] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3468] = "Use `retention`.",
-  [3469] = "Use `retention`.",
-  [3473] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3496] = NULL,
+  [3444] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3445] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3446] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3447] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3461] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3466] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3467] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3468] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3470] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3471] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3472] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3473] = "Use `retention`.",
+  [3474] = "Use `retention`.",
+  [3478] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3501] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [203] = "Retention runs continuously, and is not an operation.",
-  [204] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [205] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [234] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [366] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [374] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [375] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [386] = "A node that is not a member is not listed.",
-  [492] = NULL,
+  [204] = "Retention runs continuously, and is not an operation.",
+  [205] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [206] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [235] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [367] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [375] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [376] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [387] = "A node that is not a member is not listed.",
+  [493] = NULL,
 };
