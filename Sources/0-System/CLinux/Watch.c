@@ -107,7 +107,8 @@ const struct carillon_watch *carillon_watch_command(char *const *command) {
   }
   close(0), close(out[1]), close(err[1]), close(link[1]);
   int forwarded[] = {SIGHUP, SIGINT, SIGQUIT, SIGTERM, SIGUSR1, SIGUSR2, SIGALRM, SIGCONT, SIGWINCH};
-  for (size_t i = 0; i < sizeof forwarded / sizeof *forwarded; i++) sigaction(forwarded[i], &action, NULL);
+  for (size_t i = 0; i < sizeof forwarded / sizeof *forwarded; i++)
+    sigaction(forwarded[i], &action, NULL);
   signal(SIGPIPE, SIG_IGN), signal(SIGXFSZ, SIG_IGN);
   // SIGCHLD arrives only during ppoll, so that the command cannot end unnoticed.
   sigemptyset(&mask), sigaddset(&mask, SIGCHLD);

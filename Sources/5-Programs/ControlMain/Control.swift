@@ -45,7 +45,7 @@ struct Clusterctl: AsyncParsableCommand {
 public enum Control {
   static let version = Release.version
 
-  /// Runs the command of `clusterctl watch`, if these are its arguments. The process must have no threads.
+  /// Runs the command of `clusterctl watch`, if there is one. The process must have no threads.
   public static func runWatchedCommand() { Wrapper.runCommand(in: CommandLine.arguments) }
 
   /// Runs the command that `arguments` (without the program's name) select, and returns its exit status.

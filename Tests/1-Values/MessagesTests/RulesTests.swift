@@ -149,7 +149,7 @@ import Units
   @Test func unknownFieldsAreReportedOnlyOnRequest() {
     let job = WireWriter.make {
       $0.text(1, "a")
-      $0.number(99, 1)
+      $0.number(999, 1)
     }
     let bytes = WireWriter.make {
       $0.blob(1, job)
@@ -158,7 +158,7 @@ import Units
     let rules = CreateJobRequest.rules
     #expect(
       rules.unsupportedFields(in: bytes, at: 3) == [
-        UnsupportedField(path: "job: field 99", cause: .unknown),
+        UnsupportedField(path: "job: field 999", cause: .unknown),
         UnsupportedField(path: "field 1000", cause: .unknown),
       ])
     #expect(rules.unsupportedFields(in: bytes, at: 3, countsUnknown: false).isEmpty)

@@ -21,7 +21,8 @@ install -m 600 "$1" /var/spool/cron/crontabs/root
 install -m 644 "$2" /etc/crontab
 if [ -n "$3" ]; then
   mount -t tmpfs none /usr/sbin
-  printf '#!/bin/sh\\nfor to; do :; done; cat >%s/.$to; mv %s/.$to %s/mail.$to' "$3" "$3" "$3" >/usr/sbin/sendmail
+  printf '#!/bin/sh\\nfor to; do :; done; cat >%s/.$to; mv %s/.$to %s/mail.$to' "$3" "$3" "$3" \\
+    >/usr/sbin/sendmail
   chmod +x /usr/sbin/sendmail
 fi
 exec "$0" -f

@@ -936,7 +936,7 @@ export interface JobInput {
   /** How many more times, up to 1000, the job may run for events that its own execution caused, directly or through other listeners. Default: 0. */ reenter?: number;
   /**  */ includeParts?: boolean;
   /** After an outage, start the late runs of all jobs in this group in their scheduled order.  A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time never waits. Jobs of different modules are never in the same group. */ orderGroup?: string;
-  /** Only watch the job: something else starts it, such as cron, and `clusterctl watch` reports each run.  The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched. */ watched?: boolean;
+  /** Only watch the job: something else starts it, such as cron, and reports each run.  The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched. */ watched?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;
   /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ timezone?: string; }

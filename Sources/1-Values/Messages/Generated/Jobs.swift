@@ -267,7 +267,7 @@ public struct Job: WireMessage {
   /// or through other listeners. Default: 0.
   public var reenter: UInt32 = 0
   public var includeParts: Bool?
-  /// Only watch the job: something else starts it, such as cron, and `clusterctl watch` reports each run.
+  /// Only watch the job: something else starts it, such as cron, and reports each run.
   ///
   /// The cluster never starts a watched job, and its schedules say when a run is expected. Settings for
   /// starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.

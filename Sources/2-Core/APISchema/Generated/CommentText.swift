@@ -1364,7 +1364,7 @@ extension Comments {
     carillon.v1.Job.wait_for_background Wait for background processes to exit instead of killing them.
     carillon.v1.Job.warning_details Output only. The entries of `warnings` with their codes, in the same order. Releases before 0.4.0 omit this field.
     carillon.v1.Job.warnings Output only. Human-readable warnings, such as a disabled module that prevents the job from running.
-    carillon.v1.Job.watched Only watch the job: something else starts it, such as cron, and `clusterctl watch` reports each run.	The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.
+    carillon.v1.Job.watched Only watch the job: something else starts it, such as cron, and reports each run.	The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched.
     carillon.v1.Job.workspace Give each run a directory that the steps on its host share. The run then never moves.	The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours.
     carillon.v1.Job.writable_paths Absolute paths that a sandboxed job may write to, in addition to its own directory.
     carillon.v1.Job.zone The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.

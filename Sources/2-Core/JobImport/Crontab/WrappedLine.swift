@@ -36,7 +36,7 @@ struct WrappedLine: Sendable {
       "\(program.shellWord) watch \(name) -- \(isPlain ? command : throughShell(command))\(input)"
   }
 
-  /// Cron gives a backslash before a quote no meaning, so it reads the quoted text as it read the original.
+  /// Cron keeps a backslash before a quote, so it reads the quoted text as it read the original.
   private func throughShell(_ command: String) -> String {
     "\(shell) -c '\(command.parts("'").joined(separator: #"'\''"#))'"
   }

@@ -134,14 +134,16 @@ struct ImportCrontab: AsyncParsableCommand {
       let bytes = HostFiles.contents(HostFiles.resolved(path) ?? path, limit: 16 << 10)
       result.check(hostVariables: bytes ?? [], path: path)
     }
+    let later = watch ? "after the handover, " : ""
     if flags.overlap == nil, !result.jobs.isEmpty {
       result.warn(
-        "unlike cron, a run is skipped if the previous run is still in progress; see --overlap")
+        "\(later)unlike cron, a run is skipped if the previous run is still in progress; see --overlap"
+      )
     }
     if flags.catchUp == nil, !result.jobs.isEmpty {
       result.warn(
         """
-        unlike cron, a job that missed runs during an outage runs once afterwards; see \
+        \(later)unlike cron, a job that missed runs during an outage runs once afterwards; see \
         --catch-up
         """)
     }

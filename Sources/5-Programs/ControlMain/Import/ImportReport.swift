@@ -145,7 +145,10 @@ struct ImportReport {
     if let trial { lines += ["To try a job while it is paused, run:", "  " + trial] }
     if crontab != nil {
       let advice = [
-        "On the host, create ~/.config/carillon-watch (or /etc/carillon-watch for all users), and in it run:",
+        """
+        On the host, create the private directory ~/.config/carillon-watch (for a crontab of \
+        several users, /etc/carillon-watch), and in it run:
+        """,
         "With TLS, copy the CA certificate there as authority.pem. With access control, add a token:",
         "Check the setup as the crontab's user, and then install the wrapped crontab:",
         "To hand the jobs over later, add a worker to the host, remove their lines from cron, and run:",

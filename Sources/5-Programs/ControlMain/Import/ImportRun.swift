@@ -75,9 +75,10 @@ struct ImportRun {
     if let first = names.first, let set = report.jobs[0].importSet, !flags.dryRun {
       // A binding has room for only 64 names.
       let patterns = names.count <= 64 ? names : ["'\(report.result.options.readablePrefix)*'"]
+      let scope = patterns.joined(separator: " --name ")
       report.steps = [
         "echo '\(context)' > context.json",
-        "clusterctl access grant watch-\(set) reporter --name \(patterns.joined(separator: " --name ")) -o name\(connection) > token",
+        "clusterctl access grant watch-\(set) reporter --name \(scope) -o name\(connection) > token",
         "\(JoinLine.quoted(program)) watch \(first) --check",
         "clusterctl import enable \(set)\(connection)",
       ]

@@ -119,7 +119,7 @@ extension StateMachine {
         switch stop.kind {
         case .schedulePaused: "schedule '\(stop.subject)' paused"
         case .scheduleDisabled: "schedule '\(stop.subject)' disabled"
-        case .jobDisabled: "disabled"
+        case .jobDisabled, .importDisabled: "disabled"
         case .moduleDisabled: "module '\(stop.subject)' disabled"
         case .queuePaused: "queue '\(stop.subject)' paused"
         case .frozen: "frozen by \(stop.subject)"

@@ -84,7 +84,7 @@ extension JobHealth {
     case .workSkipped: return sentencesForSkippedWork(job: job)
     case .runsTwice:
       return (
-        "The job runs twice: the cluster starts it, and 'clusterctl watch' ran it\(onHost) at \(sinceText)",
+        "The job runs twice: the cluster starts it, and cron also ran it\(onHost) at \(sinceText)",
         """
         Remove the job's line from the crontab. The alert ends after two runs without a report. To leave \
         the job to cron instead, run 'clusterctl job update \(job) --watched'.

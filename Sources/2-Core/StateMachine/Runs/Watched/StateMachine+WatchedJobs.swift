@@ -51,8 +51,8 @@ extension StateMachine {
     schedules[index].lastExecution = id
   }
 
-  /// Ends the wait for a report. The run is missed, unless its schedule has been paused or deleted, or the
-  /// job has been handed over. After a handover, the watchdog still expects some run to succeed.
+  /// Ends the wait for a report. The run is missed, unless its schedule has been paused or deleted, or
+  /// the job has been handed over. After a handover, the watchdog still expects some run to succeed.
   mutating func endExpectedRun(_ slot: Int32, _ output: inout ApplyOutput) {
     let job = executions[slot].job
     let isExcused =

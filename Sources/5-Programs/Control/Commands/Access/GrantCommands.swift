@@ -37,7 +37,7 @@ struct AccessGrant: ClusterCommand {
     String
   @Argument(
     help:
-      "The role: viewer, reporter, runner, approver, syncer, operator, publisher, worker, backup or admin."
+      "One of viewer, reporter, runner, approver, syncer, operator, publisher, worker, backup or admin."
   )
   var role: String
   @Option(help: ArgumentHelp("The owner whose jobs a syncer may apply.", valueName: "name"))

@@ -70,7 +70,7 @@ extension ReportRunRequest {
 
   mutating func markLost() {
     (lost, error) = (
-      true, "the outcome is unknown: clusterctl watch was killed, or its host went down"
+      true, "the outcome is unknown: the wrapper was killed, or its host went down"
     )
   }
 }

@@ -135,8 +135,8 @@ struct WatchCommand: AsyncParsableCommand {
     }
   }
 
-  /// The wrapper has a configuration of its own, so that it does not use the user's login, and so that the
-  /// crontab needs no variables, which the commands would inherit.
+  /// The wrapper has a configuration of its own, so that it does not use the user's login, and so that
+  /// the crontab needs no variables, which the commands would inherit.
   private func connect() async throws -> Cluster {
     let home = Terminal.variable("HOME").map { $0 + "/.config/carillon-watch" }
     let variables = ["CARILLON_ENDPOINTS", "CARILLON_CONTEXT"].compactMap(Terminal.variable)
