@@ -11,6 +11,13 @@ import Units
     ("cannot write /tmp/tmp.aBcDeFgHiJ", "cannot write /tmp/tmp.KlMnOpQrSt", true),
     ("wrote 17 files in 3.2s", "wrote 1901 files in 44s", true),
     ("commit 3fa9c1e is broken", "commit b77d0a2 is broken", true),
+    (
+      "mkstemp \"/b/.shop.dump.TeNJmR\" failed (13)",
+      "mkstemp \"/b/.shop.dump.eVs954\" failed (13)", true
+    ),
+    ("gave up after 12 seconds", "gave up after 40 seconds", true),
+    ("Failed Devices : 1", "Failed Devices : 2", false),
+    ("/var is 91% full", "/var is 100% full", false),
     ("the spare disk is missing", "the array has FAILED", false),
     ("/dev/sda1 is faulty", "/dev/sdb1 is faulty", false),
     ("db1: no route", "db2: no route", false),
@@ -38,6 +45,14 @@ import Units
     #expect(inbox.fail(printing: lines) == [])
     lines[position] = "the array has FAILED"
     #expect(inbox.fail(printing: lines) == [.failed])
+  }
+
+  @Test func numberIsNewsOnlyOutsideTheRangeThatWasSeen() {
+    var inbox = Inbox()
+    for count in [10, 30] { inbox.fail(printing: ["\(count) files are missing"]) }
+    inbox.acknowledge()
+    #expect(
+      [20, 11, 31].map { inbox.fail(printing: ["\($0) files are missing"]) } == [[], [], [.failed]])
   }
 
   @Test func outputThatWasNotSentBeforeTheAcknowledgementIsStillSent() {

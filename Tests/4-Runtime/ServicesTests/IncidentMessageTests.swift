@@ -121,6 +121,14 @@ struct IncidentMessageTests {
       ])
   }
 
+  @Test func laterMessageAboutASlowRunSaysHowLongItHasLasted() {
+    var slow = notification(.ranTooLong, "a", in: "job/a")
+    slow.health = JobHealth(
+      state: .overdue, reason: .runningTooLong, sinceTime: Instant(seconds: 60))
+    slow.time = Instant(seconds: 6 * 3_600 + 61)
+    #expect(MailForm.body(of: message([slow])).contains("has lasted for 6h."))
+  }
+
   @Test func clustersDoNotShareAPagersKeys() throws {
     var notifications = [finding(.cluster), notification(.failed, "a", in: "job/a")]
     for index in notifications.indices { notifications[index].incident?.cluster = "c1" }

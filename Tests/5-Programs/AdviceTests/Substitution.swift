@@ -47,7 +47,7 @@ struct Substitution {
     // The arguments come from the callers of a function, and the tests of the example run it.
     ("/git-sync/sync.sh", "--max-prune"),
     ("/Control.swift", "clusterctl ‹Control.version›"),
-    ("/ImportSwitch.swift", "clusterctl import disable"),
+    ("/JobStop.swift", "clusterctl import disable"),
     ("/Remedies.swift", "clusterctl "),
     ("/SecretRefusal+Sentence.swift", "worker --module"),
     ("/Reference.swift", "clusterctl COMMAND"), ("/clusterctl.md", "clusterctl COMMAND"),

@@ -1,5 +1,7 @@
 """Notices. Nothing is sent: no host is allowed, and the mail server is only validated."""
 
+from nodes import eventually
+
 from .cases import CASES, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 
 URL = "http://127.0.0.1:9/hook"
@@ -27,6 +29,9 @@ def waiting(w):
     job = {"name": w.job, "notify": {"to": [w.name, w.name + "b"]}}
     w.api("UpdateJob", job=job, update_mask="notify")
     assert w.failed
+    eventually(
+        "the leader's decision", lambda: w.api("ListNotices", recipient=w.name + "b").get("notices")
+    )
     return {"recipient": w.name}
 
 

@@ -39,7 +39,9 @@ JOB_REQUESTS = {
     "deduplication.key_pointer": Acts("/vm", {"deduplication.conflict": "KEEP"}, twice),
     "deduplication.window": Acts("3600s", {"deduplication.conflict": "THROTTLE"}, twice),
     **values("approval.by", Acts(then=twice), "OPERATOR ADMIN"),
-    **values("approval.by", Guards(), "VIEWER PUBLISHER WORKER RUNNER BACKUP SYNCER REPORTER APPROVER"),
+    **values(
+        "approval.by", Guards(), "VIEWER PUBLISHER WORKER RUNNER BACKUP SYNCER REPORTER APPROVER"
+    ),
     "approval.not_self": Acts(True, OPERATOR, twice),
     "approval.approvers": Acts(["lead"], OPERATOR, twice),
     "approval.not_editor": Tested(

@@ -19,7 +19,9 @@ class Trust(NoticeCase):
         self.mails("raid failed")
         self.ctl("incident acknowledge job/raid --note ordered")
         self.ctl("run raid --wait", status=1)
-        self.ctl("job update raid --description x --command 'date; echo array BROKEN; seq 100; exit 2'")
+        self.ctl(
+            "job update raid --description x --command 'date; echo array BROKEN; seq 100; exit 2'"
+        )
         self.ctl("run raid --wait", status=1)
         first, second = self.mails("raid failed", 2)
         self.assertRegex(second.text, r"New output: +array BROKEN\n[A-Z]")

@@ -180,6 +180,12 @@ extension JobNotice {
       notes.append("The problem began at \(since.sentenceText).")
     }
     guard let incident, kind != .recovered else { return notes }
+    if health?.reason == .runningTooLong, let since = health?.sinceTime, let time,
+      time - since > .hours(1)
+    {
+      let duration = (time - since).truncated(to: .minutes(1)).exactText
+      notes.append("The run began at \(since.sentenceText), and has lasted for \(duration).")
+    }
     if incident.afterSilence { notes.append("A silence has ended, and the problem remains.") }
     if incident.endedAcknowledgement {
       notes.append("The problem is worse than when it was acknowledged, so the reminders resume.")

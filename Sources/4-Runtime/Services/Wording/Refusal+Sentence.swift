@@ -259,8 +259,8 @@ extension Refusal {
       """
     case .jobWatched(let job):
       """
-      job \(quoted(job)) is watched, so the cluster cannot start or stop it: run its command on its host, \
-      or hand the job over with 'clusterctl import enable' or 'clusterctl job update --no-watched'
+      job \(quoted(job)) is watched, so the cluster cannot start or stop it: run its command on its \
+      host, or hand the job over with 'clusterctl import enable' or 'clusterctl job update --no-watched'
       """
     case .jobNotWatched(let job):
       "job \(quoted(job)) is not watched, so the cluster starts it: remove its line from the crontab"

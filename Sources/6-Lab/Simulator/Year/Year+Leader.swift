@@ -157,8 +157,10 @@ extension Year {
   func recordLongRun(_ grant: Grant) {
     guard let began = heldSince.removeValue(forKey: grant.execution) else { return }
     history.longRuns.append((grant.jobName, began...now))
-    if grant.jobName == YearJob.crunch.name {
-      history.stops.append(([grant.jobName], began - .minutes(1)...now, false))
+    // A slow run is late, but not missed. Only one that is allowed also excuses the runs behind it.
+    let end = grant.jobName == YearJob.crunch.name ? now : began
+    if end == now || now - began < .hours(6) {
+      history.stops.append(([grant.jobName], began - .minutes(1)...end, false))
     }
   }
 

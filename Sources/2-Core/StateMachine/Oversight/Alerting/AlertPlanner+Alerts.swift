@@ -82,7 +82,10 @@ extension AlertPlanner {
   ) {
     alert.recipients = recipients(of: problem)
     let verdict = machine.notificationState.watchdog[id].verdict
-    alert.hasVerdict = problem.reason.isVerdict || verdict.owed?.status ?? .pending != .pending
+    // A run that expires settles its scheduled time, although its work is missing too.
+    alert.hasVerdict =
+      problem.reason.isVerdict || problem.detail == "EXPIRED"
+      || verdict.owed?.status ?? .pending != .pending
     let host = alert.incident.host ?? problem.host
     alert.isSilenced = machine.silenceEnd(job: id, host: host) != nil
     guard alert.incident.kind == .job else { return }

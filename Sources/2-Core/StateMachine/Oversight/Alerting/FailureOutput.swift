@@ -12,9 +12,14 @@ public struct FailureOutput: Sendable {
     november december am pm
     """.split(separator: " "))
 
+  private static let timeUnits = Set(
+    "ms s sec secs second seconds min mins minute minutes h hour hours".split(separator: " "))
+
   let run: String
   /// The distinct lines, in order.
   private(set) var lines: [(fingerprint: UInt64, text: String)] = []
+  /// The counts and percentages in those lines, each with a fingerprint of its line and position.
+  private(set) var measures: [(fingerprint: UInt64, value: UInt64, text: String)] = []
 
   /// - Parameter log: pages of the attempt's log, which may overlap.
   public init(of failure: JobNotice, log: [ListLogsResponse]) {
@@ -24,11 +29,30 @@ public struct FailureOutput: Sendable {
       let text = line.text.prefix(bytes: 1_024)
       let fingerprint = AlertCause("", error: Self.comparable(text)).error & 0xFFFF_FFFF
       if seen.insert(fingerprint).inserted { lines.append((fingerprint, text)) }
+      for (position, value) in Self.measures(in: text).enumerated()
+      where measures.count < Self.maxLines {
+        measures.append((fingerprint ^ UInt64(position), value, text))
+      }
     }
     guard lines.count > Self.maxLines else { return }
     let middle = Self.maxLines / 2..<lines.count - Self.maxLines / 2
     let sum = lines[middle].reduce(0) { $0 ^ $1.fingerprint }
     lines.replaceSubrange(middle, with: [(sum, "(a line in the middle of the output)")])
+  }
+
+  /// Returns the numbers below 1,000 that stand alone in a text, and are neither a date nor a duration.
+  private static func measures(in text: String) -> [UInt64] {
+    let words = text.lowercased().split { $0.isWhitespace || ",;=()".contains($0) }
+    guard text.contains(where: \.isLetter) else { return [] }
+    return words.indices.compactMap { index in
+      let neighbours = words[max(index - 1, 0)..<min(index + 2, words.count)]
+      guard !neighbours.contains(where: dateWords.contains),
+        !timeUnits.contains(neighbours.last ?? "")
+      else { return nil }
+      return UInt64(words[index].prefix { $0 != "%" }).flatMap {
+        $0 < 1_000 && words[index].first != "+" ? $0 : nil
+      }
+    }
   }
 
   /// Prepares a text for `AlertCause`, which ignores the words that contain a digit. The names of days,
@@ -37,7 +61,12 @@ public struct FailureOutput: Sendable {
     text.split(whereSeparator: \.isWhitespace).compactMap { word -> String? in
       let bare = word.split { !$0.isLetter && !$0.isNumber }
       if bare.count == 1, dateWords.contains(bare[0].lowercased()[...]) { return nil }
-      if word.split(separator: "/").contains(where: { $0.hasPrefix("tmp.") }) { return nil }
+      // These are the names that mktemp and rsync make up.
+      let isTemporary = word.split(separator: "/").contains {
+        $0.hasPrefix("tmp") && $0.count > 8
+          || $0.hasPrefix(".") && bare.count > 1 && bare.last?.count == 6
+      }
+      if isTemporary { return nil }
       let letters = bare.last?.prefix(while: \.isLetter) ?? ""
       let number = bare.last?.dropFirst(letters.count) ?? ""
       guard letters.count > 1, word.count(where: \.isNumber) == number.count, number.count <= 2,
@@ -72,6 +101,8 @@ struct AlertNotes: Sendable {
   /// The last attempt whose output was compared, and the fingerprints of all such lines, oldest first.
   var comparedRun = ""
   var lines: [UInt64] = []
+  /// For each measure, its fingerprint followed by its smallest and largest value in 10 bits each.
+  var ranges: [UInt64] = []
   /// New lines that some recipient has yet to be sent.
   var newOutput = ""
 
@@ -79,12 +110,26 @@ struct AlertNotes: Sendable {
   mutating func learn(_ output: FailureOutput) -> Bool {
     guard output.run != comparedRun else { return false }
     let (known, current) = (Set(lines), output.lines.map(\.fingerprint))
-    let new = comparedRun.isEmpty ? [] : output.lines.filter { !known.contains($0.fingerprint) }
+    var new = output.lines.filter { !known.contains($0.fingerprint) }.map(\.text)
     lines = Array(
       (lines.filter { [all = Set(current)] in !all.contains($0) } + current).suffix(Self.maxLines))
+    // A number that varies anyway soon stops reaching new extremes, but one that gets worse does not.
+    let earlier = ranges.count
+    for (fingerprint, value, text) in output.measures {
+      guard let index = ranges.firstIndex(where: { $0 >> 20 == fingerprint }) else {
+        if ranges.count < Self.maxLines / 4 {
+          ranges.append(fingerprint << 20 | value << 10 | value)
+        }
+        continue
+      }
+      let (low, high) = (ranges[index] >> 10 & 1_023, ranges[index] & 1_023)
+      ranges[index] = fingerprint << 20 | min(low, value) << 10 | max(high, value)
+      if index < earlier, value < low || value > high, !new.contains(text) { new.append(text) }
+    }
+    if comparedRun.isEmpty { new = [] }
     comparedRun = output.run
     let texts =
-      newOutput.split(separator: "\n").map(String.init) + new.map { $0.text.prefix(bytes: 200) }
+      newOutput.split(separator: "\n").map(String.init) + new.map { $0.prefix(bytes: 200) }
     newOutput = texts.prefix(10).joined(separator: "\n")
     return !new.isEmpty
   }
@@ -95,6 +140,7 @@ struct AlertNotes: Sendable {
     for time in [since, incidentStart] { record.time(time) }
     record.duration(seenDelay)
     record.numbers(lines)
+    record.numbers(ranges)
     return record.bytes
   }
 }
@@ -106,6 +152,6 @@ extension AlertNotes {
     var record = RecordReader(bytes)
     (cluster, comparedRun, newOutput) = (record.text(), record.text(), record.text())
     (since, incidentStart) = (record.time(), record.time())
-    (seenDelay, lines) = (record.duration(), record.numbers())
+    (seenDelay, lines, ranges) = (record.duration(), record.numbers(), record.numbers())
   }
 }

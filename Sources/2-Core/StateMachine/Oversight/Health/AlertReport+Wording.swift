@@ -112,19 +112,18 @@ extension AlertReport {
 
   func alert(about letters: DeadLetters) -> Alert {
     func text(_ count: UInt64) -> String { count == 1 ? "1 dead letter" : "\(count) dead letters" }
-    func command(_ verb: String, _ flag: String = " --all") -> String {
-      "'clusterctl consumer dead-letters \(verb) \(letters.consumer)\(flag)'"
-    }
+    let name = letters.consumer
+    let discard = "'clusterctl consumer dead-letters discard \(name) --all'"
     let sentences = [
       (letters.count, "The consumer has failed to process events, and has \(text(letters.count))."),
       (letters.expired, "Retention has deleted \(text(letters.expired)) that nobody had requeued."),
     ]
     let nextStep =
       letters.count == 0
-      ? "Do the work of those events in another way, and end this alert with \(command("discard"))."
+      ? "Do the work of those events in another way, and end this alert with \(discard)."
       : """
-      See the errors with \(command("list", "")), and fix the cause. Then run \(command("requeue")), \
-      or give up on the events with \(command("discard")).
+      See the errors with 'clusterctl consumer dead-letters list \(name)', and fix the cause. Then run \
+      'clusterctl consumer dead-letters requeue \(name) --all', or give up on the events with \(discard).
       """
     return Alert(
       kind: .deadLetters, subject: letters.consumer,

@@ -52,9 +52,9 @@ extension StateMachine {
     checkHealth(of: job, policy, &output)
   }
 
-  /// Returns whether a run has started, and has not yet lasted as long as its job's `longer_than` allows.
+  /// Returns whether a run has started, and is still within its job's `longer_than`.
   private func isWithinAllowedTime(_ live: LiveExecution) -> Bool {
-    guard version.follows(.allowedRunsExcuseSkips), flows[live.id]?.progress.stage ?? .running == .running,
+    guard version.follows(.allowedRunsExcuseSkips), executions.slot(of: live.id) != nil,
       hasStarted(live), let limit = ownNotifyPolicy(of: live.job)?.longerThan
     else { return false }
     // Retries do not extend the allowed time.

@@ -56,7 +56,9 @@ extension StateMachine {
   mutating func endExpectedRun(_ slot: Int32, _ output: inout ApplyOutput) {
     let job = executions[slot].job
     let isExcused =
-      schedules.index(of: executions[slot].schedule).map { schedules[$0].isPaused } ?? true
+      (schedules.index(of: executions[slot].schedule).map { schedules[$0].isPaused } ?? true)
+      // The cluster's time has been set back.
+      || executions[slot].due > time
     if isExcused { reports.update(jobs[job: job].id, &output) { [time] in $0.settled = time } }
     finish(slot, isExcused || !isWatched(job: job) ? .cancelled : .expired, &output)
   }
