@@ -196,8 +196,8 @@ public struct AlertHistory: Sendable {
     }.sorted()
   }
 
-  /// A cancellation, an acknowledgement or the end of a silence allows one more message, and another
-  /// fault with the same incident three. An all-clear may use a message that the first day has left over.
+  /// A cancellation, an acknowledgement, new output or the end of a silence allows one more message, and
+  /// another fault with the same incident three. An all-clear may use one that the first day left over.
   private func firstExcess(in thread: [Message], recurrences: [Instant]) -> Instant? {
     var (first, previous, spare) = (Instant.epoch, Instant.epoch, 0)
     var counts: [Int64: Int] = [:]
@@ -208,7 +208,8 @@ public struct AlertHistory: Sendable {
         let subjects = message.items.map(\.subject)
         let ends = silences.filter { subjects.contains($0.subject) }.map(\.times.upperBound)
         func isRecent(_ time: Instant) -> Bool { previous < time && time <= message.time }
-        spare += (cancellations + ends).count(where: isRecent)
+        let changes = changedOutputs.filter { subjects.contains($0.subject) }.map(\.time)
+        spare += (cancellations + ends + changes).count(where: isRecent)
         spare += acknowledgedSubjects.count {
           subjects.contains($0.subject) && previous <= $0.time && $0.time < message.time
         }

@@ -63,6 +63,17 @@ import Units
     #expect(site.open == [])
   }
 
+  @Test func repairedMailServerIsNotToldThatItIsBroken() throws {
+    var site = Site(operators: [SingleNode.ops])
+    site.node.runOnce(succeeds: false)
+    try site.send(to: SingleNode.ops, error: "refused")
+    site.see([], rounds: 7)
+    #expect(site.open == ["notices"])
+    try site.send(to: SingleNode.ops)
+    site.see([], rounds: 4)
+    #expect(site.open.isEmpty && !site.node.listedNotifications().contains { $0.kind == .cluster })
+  }
+
   @Test func restartsAndNoiseAreNotReported() {
     var site = Site()
     let clock = ClusterFinding(check: "clock", subject: "n3")

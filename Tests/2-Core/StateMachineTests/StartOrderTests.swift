@@ -116,8 +116,16 @@ private struct Site {
     #expect(site.start() == ["copy"])
   }
 
-  @Test func runsOnTimeAndRequestedRunsNeverWait() {
-    var site = Site(["dump": "0 2 * * *", "copy": "0 3 * * *", "report": "10 9 * * *"])
+  @Test(arguments: [0, 50]) func runOnTimeWaitsOnlyForOneThatStartedLate(minutes: Int64) {
+    var site = Site()
+    #expect(site.start(at: site.time(2, minutes)) == ["dump"])
+    #expect(site.start(at: site.time(3)) == (minutes == 0 ? ["copy"] : []))
+    #expect(site.start(at: site.time(3, 49)) == [])
+    #expect(site.start(at: site.time(3, 51)) == (minutes == 0 ? [] : ["copy"]))
+  }
+
+  @Test func frequentRunsOnTimeAndRequestedRunsNeverWait() {
+    var site = Site(["dump": "0 2 * * *", "copy": "0 3 * * *", "report": "10 9,10 * * *"])
     #expect(site.start(at: site.time(9)) == ["dump"])
     #expect(site.start(at: site.time(9, 10)) == ["report"])
     let requested = site.node.enqueue("copy")

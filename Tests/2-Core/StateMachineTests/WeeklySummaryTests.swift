@@ -46,6 +46,27 @@ import Units
     #expect(summaries(after: .hours(24 * 8)).isEmpty)
   }
 
+  @Test mutating func eachRunIsCountedInOneSummary() {
+    inbox.configure(turnedOn(true), "weekly_summary")
+    var subjects = summaries().map(\.summary)
+    for _ in 0..<21 {
+      inbox.node.tick(after: .hours(23))
+      inbox.node.runOnce(succeeds: true)
+      subjects += summaries(after: .hours(1)).map(\.summary)
+    }
+    // The run of the last day belongs to the next summary.
+    #expect(subjects.map { $0.split(separator: " ")[2] } == ["0", "6", "7", "7"])
+  }
+
+  @Test mutating func summaryListsMissedRuns() throws {
+    inbox.node.job("nightly", notify: nil, schedule: "0 0 * * *")
+    var output = ApplyOutput()
+    let times = DueTimes(inbox.node.clock)
+    inbox.node.machine.recordSkip(times, .missed, of: 0, &output)
+    inbox.configure(turnedOn(true), "weekly_summary")
+    #expect(try #require(summaries().first).summary.contains("missed runs:\n- nightly: 1 up to"))
+  }
+
   @Test mutating func summaryListsWhatRanAndWhatIsKeptQuiet() throws {
     inbox.node.runOnce(succeeds: false)
     inbox.node.tick(after: .hours(24 * 9))
@@ -61,7 +82,7 @@ import Units
     inbox.configure(turnedOn(true), "weekly_summary")
     let sections = try #require(summaries().first).summary.split(separator: "\n\n")
     let expected = [
-      "Weekly summary: 2 completed, 2 failed, 1 open incident", "Runs are counted since",
+      "Weekly summary: 2 completed, 2 failed, 1 open incident", "Runs are counted from",
       "Failed runs:\n- a: 2 of 4", "Acknowledged incidents:\n- job/a, since",
       "Silences:\n- quiet, until",
       "Paused or disabled:\n- paused: schedule 'default' paused",

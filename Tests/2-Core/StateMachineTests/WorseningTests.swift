@@ -9,12 +9,21 @@ import Units
   @Test(arguments: [
     ("Mon Jan  4 02:00:01 UTC 2027: degraded", "Tue Feb 16 02:00:09 UTC 2027: degraded", true),
     ("cannot write /tmp/tmp.aBcDeFgHiJ", "cannot write /tmp/tmp.KlMnOpQrSt", true),
-    ("wrote 17 files in 3.2s", "wrote 1901 files in 44s", true),
+    ("wrote 17 files in 3.2s", "wrote 17 files in 44s", true),
     ("commit 3fa9c1e is broken", "commit b77d0a2 is broken", true),
     (
       "mkstemp \"/b/.shop.dump.TeNJmR\" failed (13)",
       "mkstemp \"/b/.shop.dump.eVs954\" failed (13)", true
     ),
+    ("2030-01-16T02:00:01Z job[4711]: failed", "2030-01-17T03:10:09Z job[4890]: failed", true),
+    ("no /b/2030-01-16/db_20300116.sql", "no /b/2030-01-17/db_20300117.sql", true),
+    ("id 550e8400-e29b-41d4-a716-446655440000", "id f47ac10b-58cc-4372-a567-0e02b2c3d479", true),
+    ("no /b/2030-01-16/test.sql", "no /b/2030-01-17/customers.sql", false),
+    ("cannot reach 10.0.0.5", "cannot reach 10.0.0.6", false),
+    ("web-01 is down", "web-02 is down", false),
+    ("db1.example.org: failed", "db2.example.org: failed", false), ("free: 40G", "free: 0G", false),
+    ("/dev/nvme0n1: bad", "/dev/nvme1n1: bad", false),
+    ("1200 files lost", "950000 files lost", false),
     ("gave up after 12 seconds", "gave up after 40 seconds", true),
     ("Failed Devices : 1", "Failed Devices : 2", false),
     ("/var is 91% full", "/var is 100% full", false),
@@ -53,6 +62,18 @@ import Units
     inbox.acknowledge()
     #expect(
       [20, 11, 31].map { inbox.fail(printing: ["\($0) files are missing"]) } == [[], [], [.failed]])
+  }
+
+  @Test func outputThatKeepsChangingIsSentAtGrowingIntervals() {
+    var inbox = Inbox()
+    for letter in "abcdefghijklmnopqrstuvwx" {
+      inbox.fail(printing: ["line \(letter)"])
+      inbox.wait(.minutes(58))
+    }
+    let times = inbox.received.map(\.time)
+    #expect(
+      zip(times, times.dropFirst()).map { ($1 - $0 + .minutes(30)).microseconds / 3_600_000_000 }
+        == [1, 1, 4, 16])
   }
 
   @Test func outputThatWasNotSentBeforeTheAcknowledgementIsStillSent() {

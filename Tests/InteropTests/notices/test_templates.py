@@ -55,8 +55,10 @@ class Templates(NoticeCase):
         self.delivered("job=noisy", 10)
         events = [one.json for one in servers["pagerduty"].requests]
         self.assertEqual({one["routing_key"] for one in events}, {"R0UTING"})
+        cluster = self.api.ok("GET", "/cluster")["cluster"]
         for job, actions in [("noisy", ["trigger", "resolve"]), ("other", ["trigger"])]:
-            own = [one["event_action"] for one in events if one["dedup_key"] == f"carillon/{job}"]
+            key = f"carillon-{cluster}/{job}"
+            own = [one["event_action"] for one in events if one["dedup_key"] == key]
             self.assertEqual(own, actions)
 
     def test_mistakes_are_refused_or_named(self):

@@ -935,7 +935,7 @@ export interface JobInput {
   /** Keep at most one unfinished execution for each event key. When it ends, one more starts with the newest event that arrived in the meantime. */ coalesce?: boolean;
   /** How many more times, up to 1000, the job may run for events that its own execution caused, directly or through other listeners. Default: 0. */ reenter?: number;
   /**  */ includeParts?: boolean;
-  /** After an outage, start the late runs of all jobs in this group in their scheduled order.  A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time never waits. Jobs of different modules are never in the same group. */ orderGroup?: string;
+  /** After an outage, start the late runs of all jobs in this group in their scheduled order.  A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time waits only for one that started late. Each module has its own groups. */ orderGroup?: string;
   /** Only watch the job: something else starts it, such as cron, and reports each run.  The cluster never starts a watched job, and its schedules say when a run is expected. Settings for starting and stopping runs, such as retries and timeouts, apply once the job is no longer watched. */ watched?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;

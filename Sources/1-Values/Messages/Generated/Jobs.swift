@@ -188,7 +188,7 @@ public struct Job: WireMessage {
   /// After an outage, start the late runs of all jobs in this group in their scheduled order.
   ///
   /// A late run waits for each earlier run to end, but at most for the time between their scheduled times.
-  /// A run that is on time never waits. Jobs of different modules are never in the same group.
+  /// A run that is on time waits only for one that started late. Each module has its own groups.
   public var orderGroup: String = ""
   /// The isolation mode, which decides whether the job runs in a sandbox. Default: `host`.
   public var isolation: Isolation.Mode = .unspecified

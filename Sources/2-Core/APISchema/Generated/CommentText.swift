@@ -1331,7 +1331,7 @@ extension Comments {
     carillon.v1.Job.next_run_skipped Output only. Whether the run at `next_run_time` will be skipped because of SkipDueTimes.
     carillon.v1.Job.next_run_time Output only. The time of the job's next scheduled run.
     carillon.v1.Job.notify Who is notified when the job is unhealthy, and about what.
-    carillon.v1.Job.order_group After an outage, start the late runs of all jobs in this group in their scheduled order.	A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time never waits. Jobs of different modules are never in the same group.
+    carillon.v1.Job.order_group After an outage, start the late runs of all jobs in this group in their scheduled order.	A late run waits for each earlier run to end, but at most for the time between their scheduled times. A run that is on time waits only for one that started late. Each module has its own groups.
     carillon.v1.Job.owner Output only. The `owner` of the ApplyJobs call that created the job.
     carillon.v1.Job.payload_schema A JSON Schema (2020-12) that every payload must satisfy.	A top-level property with `"x-variable": true` is a parameter: the job receives its value, or else its `default`, in the environment variable of that name.
     carillon.v1.Job.placement The workers that may run the job.

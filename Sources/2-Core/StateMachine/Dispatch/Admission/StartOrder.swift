@@ -1,6 +1,6 @@
 import Units
 
-/// Decides which late runs of an order group wait for its earlier runs (decision 0091). It stores
+/// Decides which runs of an order group wait for its earlier, late runs (decision 0091). It stores
 /// nothing, so every leader reaches the same result. An instance serves one state at one instant.
 struct StartOrder {
   /// An earlier run, and the time until which a late run waits for it. That time may have passed.
@@ -11,7 +11,7 @@ struct StartOrder {
 
   private struct Group {
     /// The scheduled runs that have started, or that are about to. The latter have no `start`.
-    var runs: [(id: RecordID, due: Instant, start: Instant?)] = []
+    var runs: [(id: RecordID, due: Instant, start: Instant?, hasStartedLate: Bool)] = []
     /// The earliest scheduled time that the scheduler has not decided yet.
     var undecided = Instant.distantFuture
     var lastEnd = Instant.epoch
@@ -27,14 +27,16 @@ struct StartOrder {
 
   init(at now: Instant) { self.now = now }
 
-  /// Returns the longest wait of an execution, or nil if it has none. The first call for a late run
-  /// takes O(jobs).
+  /// Returns the longest wait of an execution, or nil if it has none. The first call for a run in a
+  /// group takes O(jobs).
   mutating func wait(of slot: Int32, in machine: StateMachine) -> Wait? {
-    guard let (group, limit) = group(of: slot, in: machine) else { return nil }
+    guard let (group, limit, isLate) = group(of: slot, in: machine) else { return nil }
     let due = machine.executions[slot].due
-    var waits = group.runs.filter { $0.due < due }.map {
+    var waits = group.runs.filter { $0.due < due && (isLate || $0.hasStartedLate) }.map {
       Wait(predecessor: $0.id, until: ($0.start ?? now) + (due - $0.due))
     }
+    // A job that is due again within the wait has always run beside the earlier one.
+    guard isLate else { return waits.filter { $0.until <= limit }.max { $0.until < $1.until } }
     if group.undecided < due {
       let until = machine.executions[slot].created + Self.schedulerGrace
       waits.append(Wait(predecessor: .none, until: until))
@@ -47,20 +49,21 @@ struct StartOrder {
   /// Returns the time up to which an execution's wait is no reason for an alert. A run whose
   /// predecessor has just ended needs a moment to start.
   mutating func excusedUntil(_ slot: Int32, in machine: StateMachine) -> Instant {
-    guard let (group, _) = group(of: slot, in: machine) else { return .epoch }
+    guard let (group, _, _) = group(of: slot, in: machine) else { return .epoch }
     let released = Self.isAboutToStart(slot, in: machine) ? group.lastEnd : .epoch
     return max(released, wait(of: slot, in: machine)?.until ?? .epoch)
   }
 
-  /// Returns the group of a late scheduled run, and the time at which its wait ends at the latest. A
+  /// Returns the group of a scheduled run, and the time at which its wait ends at the latest. A
   /// run that waited any longer would make its schedule skip or delay a run that is on time.
-  private mutating func group(of slot: Int32, in machine: StateMachine) -> (Group, Instant)? {
+  private mutating func group(of slot: Int32, in machine: StateMachine) -> (
+    Group, Instant, isLate: Bool
+  )? {
     guard machine.executions[slot].schedule != .none,
       let key = Self.key(of: machine.executions[slot].job, in: machine),
       case let live = machine.executions[slot], live.role.isRegular, live.attempt == 0,
       let index = machine.schedules.index(of: live.schedule),
-      case let schedule = machine.schedules[index],
-      now > live.due + schedule.jitter + schedule.lateness
+      case let schedule = machine.schedules[index]
     else { return nil }
     if jobs == nil {
       let members = machine.jobs.order.compactMap { job in
@@ -71,7 +74,8 @@ struct StartOrder {
     let group = groups[key] ?? Self.group(ofJobs: jobs?[key] ?? [], in: machine)
     groups[key] = group
     let next = schedule.isActive ? schedule.nextRun : nil
-    return (group, (next ?? .distantFuture) - schedule.lateness)
+    let isLate = now > live.due + schedule.jitter + schedule.lateness
+    return (group, (next ?? .distantFuture) - schedule.lateness, isLate)
   }
 
   static func key(of job: Int32, in machine: StateMachine) -> [String]? {
@@ -96,9 +100,10 @@ struct StartOrder {
           guard live.role.isRegular else { continue }
           // A retry does not extend the wait.
           if live.phase == .running, live.attempt == 1 {
-            group.runs.append((live.id, live.due, live.granted))
+            let isLate = live.granted > live.due + schedule.jitter + schedule.lateness
+            group.runs.append((live.id, live.due, live.granted, isLate))
           } else if live.attempt == 0, isAboutToStart(slot, in: machine) {
-            group.runs.append((live.id, live.due, nil))
+            group.runs.append((live.id, live.due, nil, false))
           }
         }
       }

@@ -63,7 +63,7 @@ extension AlertPlanner {
         // An alert about a broken channel skips that channel, where it would arrive after the repair.
         alert.recipients = audience.all.filter {
           finding.check != "notices" || machine.notificationState.route(to: $0) != finding.subject
-            || !machine.isRetrying($0)
+            || !machine.isRetrying($0) && finding.goneSince == nil
         }
         alert.cause = finding.isSevere ? AlertCause("severe") : nil
         alert.isSilenced = machine.silenceEnd(host: finding.host) != nil

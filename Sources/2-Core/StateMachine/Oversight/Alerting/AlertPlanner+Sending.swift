@@ -45,7 +45,11 @@ extension AlertPlanner {
     if delivery.need == .news
       || delivery.need == .update && (!isAcknowledged || thread.messages == 0)
     {
-      let latest = thread.lastMessage + (audience.remindEvery ?? AlertTiming.day)
+      var latest = thread.lastMessage + (audience.remindEvery ?? AlertTiming.day)
+      if alert.notification.isOwnFailure, !notes.newOutput.isEmpty {
+        latest = min(
+          latest, thread.lastMessage + AlertTiming.pause(afterNewOutputs: notes.newOutputCount))
+      }
       return min(AlertTiming.nextUpdate(in: thread), latest)
     }
     guard alert.isRepeated, audience.sendsReminders, !isAcknowledged || alert.hasVerdict else {

@@ -146,6 +146,7 @@ struct AlertPlanner {
     if !source.deliveries.contains(where: {
       $0.kind == .failed && $0.isUnresolved && $0.need != .reminder
     }) {
+      if !notes.newOutput.isEmpty { notes.newOutputCount += 1 }
       notes.newOutput = ""
     }
     (source.facts, source.notes) = ([], notes.encoded)

@@ -91,6 +91,12 @@ enum AlertTiming {
     return max(end + (thread.isFlapping ? day : .minutes(15)), nextUpdate(in: thread))
   }
 
+  /// Returns how long new output waits after the last message. The wait grows, because output that keeps
+  /// changing is probably no news.
+  static func pause(afterNewOutputs count: Int) -> TimeSpan {
+    count < 4 ? .minutes(15 << (2 * count)) : day
+  }
+
   /// Returns the delay that an acknowledgement covers, given the longest one that its reader saw.
   static func coveredDelay(after seen: TimeSpan) -> TimeSpan { seen + max(seen, .hours(4)) }
 }

@@ -14,6 +14,7 @@ public struct FailureOutput: Sendable {
 
   private static let timeUnits = Set(
     "ms s sec secs second seconds min mins minute minutes h hour hours".split(separator: " "))
+  private static let sizeUnits = Set("% k m g t kb mb gb tb".split(separator: " ") + [""])
 
   let run: String
   /// The distinct lines, in order.
@@ -40,39 +41,47 @@ public struct FailureOutput: Sendable {
     lines.replaceSubrange(middle, with: [(sum, "(a line in the middle of the output)")])
   }
 
-  /// Returns the numbers below 1,000 that stand alone in a text, and are neither a date nor a duration.
+  /// Returns the numbers that stand alone in a text, and are neither a date nor a duration. Of a number
+  /// above 999, only the count of its digits matters.
   private static func measures(in text: String) -> [UInt64] {
-    let words = text.lowercased().split { $0.isWhitespace || ",;=()".contains($0) }
     guard text.contains(where: \.isLetter) else { return [] }
+    let words = text.lowercased().split { $0.isWhitespace || ",;=()".contains($0) }
     return words.indices.compactMap { index in
       let neighbours = words[max(index - 1, 0)..<min(index + 2, words.count)]
-      guard !neighbours.contains(where: dateWords.contains),
-        !timeUnits.contains(neighbours.last ?? "")
+      let digits = words[index].prefix(while: \.isNumber)
+      guard let value = UInt64(digits), sizeUnits.contains(words[index].dropFirst(digits.count)),
+        !neighbours.contains(where: dateWords.contains), !timeUnits.contains(neighbours.last ?? "")
       else { return nil }
-      return UInt64(words[index].prefix { $0 != "%" }).flatMap {
-        $0 < 1_000 && words[index].first != "+" ? $0 : nil
-      }
+      return value < 1_000 ? value : 1_000 + UInt64(min(digits.count, 20))
     }
   }
 
-  /// Prepares a text for `AlertCause`, which ignores the words that contain a digit. The names of days,
-  /// months and temporary files also differ from run to run, whereas `sda1` and `db2` are names.
+  /// Prepares a text for `AlertCause`, which ignores the words that contain a digit. Dates, IDs and
+  /// temporary names differ from run to run, whereas `sda1`, `web-02` and `10.0.0.5` name what has failed.
   static func comparable(_ text: String) -> String {
-    text.split(whereSeparator: \.isWhitespace).compactMap { word -> String? in
-      let bare = word.split { !$0.isLetter && !$0.isNumber }
-      if bare.count == 1, dateWords.contains(bare[0].lowercased()[...]) { return nil }
+    let words = text.split { $0.isWhitespace || #"/:,;=()"'"#.contains($0) }
+    return words.compactMap { word -> String? in
+      let parts = word.split { !$0.isLetter && !$0.isNumber }
+      if parts.count == 1, dateWords.contains(parts[0].lowercased()[...]) { return nil }
       // These are the names that mktemp and rsync make up.
-      let isTemporary = word.split(separator: "/").contains {
-        $0.hasPrefix("tmp") && $0.count > 8
-          || $0.hasPrefix(".") && bare.count > 1 && bare.last?.count == 6
+      if word.hasPrefix("tmp") && word.count > 8 || word.hasPrefix(".") && parts.last?.count == 6 {
+        return nil
       }
-      if isTemporary { return nil }
-      let letters = bare.last?.prefix(while: \.isLetter) ?? ""
-      let number = bare.last?.dropFirst(letters.count) ?? ""
-      guard letters.count > 1, word.count(where: \.isNumber) == number.count, number.count <= 2,
-        let value = UInt8(number)
-      else { return String(word) }
-      return word.filter { !$0.isNumber } + String(repeating: "#", count: Int(value) + 1)
+      let digits = word.count(where: \.isNumber)
+      let isAddress =
+        word.split(separator: ".").map { UInt8($0) != nil } == [true, true, true, true]
+      guard digits > 0, isAddress || word.first?.isLetter == true || word.count > digits + 6 else {
+        return String(word)
+      }
+      let isID = parts.contains { part in
+        part.contains(where: \.isNumber) && part.contains(where: \.isLetter) && part.count >= 6
+          && (part.allSatisfy(\.isHexDigit) || part.dropFirst().contains(where: \.isUppercase))
+      }
+      guard !isID else { return nil }
+      guard isAddress || digits <= 3 else { return word.filter { !$0.isNumber } }
+      return word.map {
+        $0.wholeNumberValue.map { String(repeating: "#", count: min($0, 9)) + "~" } ?? "\($0)"
+      }.joined()
     }.joined(separator: " ")
   }
 }
@@ -105,6 +114,8 @@ struct AlertNotes: Sendable {
   var ranges: [UInt64] = []
   /// New lines that some recipient has yet to be sent.
   var newOutput = ""
+  /// How often new lines have been sent.
+  var newOutputCount = 0
 
   /// Remembers the lines of a failure, and returns whether any differs from those of the earlier ones.
   mutating func learn(_ output: FailureOutput) -> Bool {
@@ -141,6 +152,7 @@ struct AlertNotes: Sendable {
     record.duration(seenDelay)
     record.numbers(lines)
     record.numbers(ranges)
+    record.number(newOutputCount)
     return record.bytes
   }
 }
@@ -153,5 +165,6 @@ extension AlertNotes {
     (cluster, comparedRun, newOutput) = (record.text(), record.text(), record.text())
     (since, incidentStart) = (record.time(), record.time())
     (seenDelay, lines, ranges) = (record.duration(), record.numbers(), record.numbers())
+    newOutputCount = record.count()
   }
 }

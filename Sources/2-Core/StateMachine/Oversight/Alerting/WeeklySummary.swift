@@ -35,9 +35,15 @@ extension StateMachine {
     return decisions.command(for: self)
   }
 
-  /// Counts the runs from the start of the day a week ago, because their statistics are stored by day.
+  /// Statistics are stored by day, so the runs are counted for the whole days since the previous summary.
+  /// The first summary also counts those of today.
   func weeklySummary(certificates: String, at now: Instant) -> QueryStep {
-    let first = JobDay.number(of: now - AlertTiming.week)
+    let last = noticeSettings.summaryTime.flatMap { $0 < now ? $0 : nil }
+    let first = JobDay.number(of: max(last ?? now - AlertTiming.week, now - AlertTiming.week * 8))
+    let end =
+      last == nil ? JobDay.number(of: now) + 1 : JobDay.number(of: dueSummary(at: now) ?? now)
+    let period =
+      Instant(seconds: Int64(first) * 86_400)..<Instant(seconds: Int64(max(first, end)) * 86_400)
     let listed = jobs.order.filter { !jobs[job: $0].isUnlisted }
     // If there are too many jobs to count, those with recent failures come first.
     let active = listed.map {
@@ -49,12 +55,15 @@ extension StateMachine {
     let counted = Array(active.prefix(Self.maxSummarizedJobs))
     let incidents = summaryOfIncidents(at: now)
     let others =
-      incidents.text + summaryOfStops(listed, at: now) + summaryOfExpiry(certificates, at: now)
-    let start = Instant(seconds: Int64(first) * 86_400).sentenceText
+      summaryOfMisses(listed, since: last ?? period.lowerBound) + incidents.text
+      + summaryOfStops(listed, at: now) + summaryOfExpiry(certificates, at: now)
+    let times =
+      "from \(period.lowerBound.sentenceText) to \(min(period.upperBound, now).sentenceText)"
     let run = QueryRun { found in
       let totals = zip(counted, found).map { job, records in
-        var total = job.2.history.lastDay
-        let days = first..<total.number
+        let lastDay = job.2.history.lastDay
+        var total = lastDay.number < end ? lastDay : JobDay()
+        let days = first..<max(first, min(lastDay.number, end))
         for stored in records {
           var record = RecordReader(stored.value)
           let day = JobDay(from: &record)
@@ -74,13 +83,33 @@ extension StateMachine {
         Weekly summary: \(completed) completed, \(failed) failed, \(incidents.count) open \
         incident\(incidents.count == 1 ? "" : "s")
 
-        Runs are counted since \(start). Jobs that ran: \(active.count) of \(listed.count).\(omitted)
+        Runs are counted \(times). Jobs that ran: \(active.count) of \(listed.count).\(omitted)
         """
         + Self.section(
           "Failed runs", failures.map { "\($0.name): \($0.failed) of \($0.failed + $0.completed)" })
       return .answer(Bytes((text + others).utf8))
     }
     return .read(counted.map { JobDay.scan(job: $0.1) }, run)
+  }
+
+  /// Lists only each schedule's newest range of skipped times, because the others are not in memory.
+  private func summaryOfMisses(_ listed: [Int32], since start: Instant) -> String {
+    let reasons: [SkipReason: String] = [
+      .missed: "the cluster was unavailable", .queueFull: "the queue was full",
+      .overlap: "an earlier run had not finished", .bufferFull: "an earlier run had not finished",
+    ]
+    let lines = listed.prefix(Self.maxSummarizedJobs).flatMap(scheduleIndexes(of:)).compactMap {
+      index in
+      schedules[index].skips.flatMap { skips -> String? in
+        guard skips.newest.recorded > start, let why = reasons[skips.newest.reason] else {
+          return nil
+        }
+        let job = jobs.directory.target(of: schedules[index].job).name
+        return
+          "\(job): \(skips.newest.count) up to \(skips.newest.last.sentenceText), because \(why)"
+      }
+    }
+    return Self.section("Most recently missed runs", lines)
   }
 
   private func summaryOfIncidents(at now: Instant) -> (count: Int, text: String) {
