@@ -127,6 +127,31 @@ import Units
     #expect(inbox.last?.incident?.threatenedJobs == ["b"])
   }
 
+  @Test func lateRunThatFailsDoesNotKeepAnOutageOpen() {
+    var inbox = Inbox()
+    inbox.configure(NoticeSettings(operators: [SingleNode.ops]), "operators")
+    let away = ClusterFinding(check: "hosts", subject: "db1")
+    inbox.strand("b", on: "db1")
+    inbox.node.edit("b", "retry") { $0.retry = RetryPolicy(retries: 0) }
+    _ = inbox.change { $0.raise(away, &$1) }
+    inbox.wait(.hours(2))
+    inbox.acknowledge("hosts/db1")
+    let session = inbox.node.join("db1")
+    _ = inbox.change { $0.endFinding(key: away.key, &$1) }
+    for _ in 0..<2 {
+      for grant in inbox.node.dispatch([session]) { inbox.node.fail(grant) }
+      inbox.node.tick(after: .seconds(5))
+    }
+    inbox.wait()
+    let last = inbox.received.flatMap(\.notifications).suffix(2).map {
+      "\($0.kind) \($0.incidentID.text)"
+    }
+    #expect(last == ["failed job/b", "recovered hosts/db1"])
+    inbox.node.disconnect(session)
+    #expect(
+      inbox.change { $0.raise(away, &$1) } == [.cluster] && !inbox.isAcknowledged("hosts/db1"))
+  }
+
   // MARK: Planned and permitted things
 
   @Test(arguments: [(UInt32(12), 50, 0), (12, 70, 1), (11, 50, 1)])

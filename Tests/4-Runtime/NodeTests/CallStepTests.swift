@@ -13,7 +13,11 @@ struct CallStepTests {
     "a role permits its own methods and those of lower roles",
     arguments: [
       (.admin, Access.Role.allCases),
-      (.operator, [.unspecified, .anyone, .viewer, .operator, .publisher, .runner, .approver]),
+      (
+        .operator,
+        [.unspecified, .anyone, .viewer, .operator, .publisher, .runner, .approver, .reporter]
+      ),
+      (.reporter, [.unspecified, .anyone, .reporter]),
       (.approver, [.unspecified, .anyone, .viewer, .approver]),
       (.syncer, [.unspecified, .anyone, .viewer, .syncer]),
       (.runner, [.unspecified, .anyone, .runner]),

@@ -280,6 +280,22 @@ class CronTests(WatchCase):
         self.assertEqual([run["state"] for run in runs], ["FAILED", "COMPLETED"])
         self.assertIn("host went down", runs[0]["error"])
 
+    def test_handover_warns_of_a_line_that_was_edited(self):
+        self.load("0 2 * * * /bin/echo edited\n0 3 * * * echo 'same' | cat\n", "--watch")
+        jobs = self.jobs()
+        edited, same = sorted(jobs, key=lambda name: jobs[name]["command"])
+        for job, *words in [
+            (edited, "/bin/echo", "edited", "--encrypt"),
+            (same, "/bin/sh", "-c", "echo 'same' | cat"),
+        ]:
+            subprocess.run(
+                [CTL, "watch", job, "--", *words], env=self.variables, capture_output=True
+            )
+            self.ended_runs(job, 1)
+        said = self.ctl("import", "enable", jobs[same]["labels"]["import"], "--yes").stderr
+        self.assertIn(f"cron last ran job {edited} as `/bin/echo edited --encrypt`", said)
+        self.assertEqual(said.count("cron last ran"), 1)
+
     def test_import_wraps_once_and_enable_hands_the_job_over(self):
         original = (
             "# a note\n0 2 * * *\troot  /bin/echo one\n\n5 2 * * * root echo 'two' | cat%in\nbad\n"

@@ -3,6 +3,7 @@ internal import Control
 internal import JobImport
 internal import Messages
 internal import StateMachine
+internal import Units
 
 struct ImportEnable: ClusterCommand {
   static let configuration = CommandConfiguration(
@@ -30,6 +31,7 @@ struct ImportEnable: ClusterCommand {
     let watched = try await cluster.allJobs().filter {
       $0.watched && sets.sets.contains($0.importSet ?? "")
     }
+    for job in watched { await Self.warnOfEditedLine(of: job, on: cluster) }
     if !watched.isEmpty {
       try confirmation.ask(
         """
@@ -59,6 +61,27 @@ struct ImportEnable: ClusterCommand {
       return try await cluster.write(
         Methods.JobService.enableJob, EnableJobRequest(job: job.id), as: Job.self)
     }
+  }
+
+  /// Warns if the wrapper has last run another command than the one that the cluster would start. The log
+  /// has that command with other quotes, so only the letters and digits are compared.
+  private static func warnOfEditedLine(of job: Job, on cluster: Cluster) async {
+    let ends = [job.lastSuccess, job.lastFailure].compactMap(\.self)
+    guard let last = ends.max(by: { $0.endTime ?? .epoch < $1.endTime ?? .epoch }),
+      let log: ListLogsResponse = try? await cluster.read(
+        Methods.ExecutionService.listLogs, ListLogsRequest(execution: last.execution, pageSize: 1)),
+      let heading = log.lines.first?.text, heading.hasPrefix("watching: ")
+    else { return }
+    let ran = String(heading.trimmingPrefix("watching: "))
+    func essence(_ text: String) -> String { text.filter { $0.isLetter || $0.isNumber } }
+    let forms = [job.command, "\(job.shell.isEmpty ? "/bin/sh" : job.shell) -c \(job.command)"]
+    guard !forms.map(essence).contains(essence(ran)) else { return }
+    Terminal.warn([
+      """
+      cron last ran job \(job.name) as `\(ran)`, but the cluster would run `\(job.command)`; if you have \
+      edited the line, import the wrapped crontab again before you hand it over
+      """
+    ])
   }
 
   /// Cancels the runs that were requested while the job was paused. Cron has done the work in the

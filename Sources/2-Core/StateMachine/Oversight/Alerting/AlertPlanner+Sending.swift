@@ -160,8 +160,9 @@ extension AlertPlanner {
     }
   }
 
-  /// Takes the problems that have been gone for a day out of their incidents.
-  mutating func expireDeliveries() {
+  /// Takes the problems that have been gone for a day out of their incidents. A job that runs again but
+  /// fails leaves a shared incident at once, because it would hold back the end of the outage.
+  mutating func expireDeliveries(isFailing: Bool) {
     var kept: [AlertDelivery] = []
     let alerted = Set(source.deliveries.filter(\.isUnresolved).map(\.recipient))
     for var delivery in source.deliveries {
@@ -169,7 +170,8 @@ extension AlertPlanner {
       let expires =
         delivery.phase == .recovering
         ? alerted.contains(delivery.recipient) : delivery.phase != .open
-      if expires, delivery.ended + AlertTiming.day <= time {
+      let hasLeft = isFailing && delivery.phase == .lapsed && delivery.incident?.kind != .job
+      if hasLeft || expires && delivery.ended + AlertTiming.day <= time {
         let isDuplicate = kept.contains {
           $0.incident == nil && $0.recipient == delivery.recipient && $0.kind == delivery.kind
             && $0.phase == delivery.phase

@@ -138,7 +138,7 @@ struct AlertPlanner {
       if !removal.notification.reason.isEmpty { resolvePagers(with: removal.notification) }
       source.deliveries = []
     }
-    expireDeliveries()
+    expireDeliveries(isFailing: due.contains(where: \.isOwnFailure))
     // A problem can end without anything that triggers a check.
     if !due.isEmpty { check([id], at: time + AlertTiming.day) }
     // The job has failed again since its output was read.

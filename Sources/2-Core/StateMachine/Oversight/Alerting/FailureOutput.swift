@@ -57,7 +57,7 @@ public struct FailureOutput: Sendable {
   }
 
   /// Prepares a text for `AlertCause`, which ignores the words that contain a digit. Dates, IDs and
-  /// temporary names differ from run to run, whereas `sda1`, `web-02` and `10.0.0.5` name what has failed.
+  /// temporary names differ from run to run, whereas `sda1`, `web-02` and `10.0.0.5` say what failed.
   static func comparable(_ text: String) -> String {
     let words = text.split { $0.isWhitespace || #"/:,;=()"'"#.contains($0) }
     return words.compactMap { word -> String? in
