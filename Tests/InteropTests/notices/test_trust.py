@@ -46,3 +46,10 @@ class Trust(NoticeCase):
         self.api.ok("DELETE", f"/executions/{run}")
         eventually("other advice", lambda: "no longer stored" in self.mail.mails[-1].text, 60)
         self.assertNotIn("requeue", self.mail.mails[-1].text)
+
+    def test_a_run_that_cron_missed_is_named_with_its_time_and_host(self):
+        flags = "--notify cron@example.org --notify-start-within 1s --schedule '*/5 * * * * *'"
+        self.ctl(f"job create left --watched --command true --on db2 {flags}")
+        self.addCleanup(self.ctl, "job delete left")
+        text = self.mails("left did not start")[0].text
+        self.assertRegex(text, r"scheduled for 20[-0-9]+ [:0-9]+ UTC \(host ?= ?db2\)")

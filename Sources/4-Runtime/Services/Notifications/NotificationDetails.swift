@@ -39,6 +39,11 @@ final class NotificationDetails {
       guard let execution else { return next() }
       node.definition(of: execution) { [self] job in
         versions[execution.job] = (execution.jobVersion, job)
+        if job?.watched == true, execution.state == .expired, let due = execution.dueTime {
+          let placement = job?.placement?.required ?? ""
+          command.details[index].waitReason =
+            "it was scheduled for \(due.sentenceText)\(placement.isEmpty ? "" : " (\(placement))")"
+        }
         readChanges(of: execution, at: index, then: next)
       }
     }

@@ -78,7 +78,10 @@ struct ImportRun {
       let scope = patterns.joined(separator: " --name ")
       report.steps = [
         "echo '\(context)' > context.json",
-        "clusterctl access grant watch-\(set) reporter --name \(scope) -o name\(connection) > token",
+        """
+        clusterctl access grant watch-\(set) reporter --name \(scope) --days 365 \
+        -o name\(connection) > token
+        """,
         "\(JoinLine.quoted(program)) watch \(first) --check",
         "clusterctl import enable \(set)\(connection)",
       ]

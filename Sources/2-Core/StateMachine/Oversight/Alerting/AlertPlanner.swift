@@ -189,7 +189,8 @@ struct AlertPlanner {
       let workers = machine.workers(onHost: host)
       dependents[host] = machine.jobs.order.prefix(2_000).filter { [machine] job in
         let queue = machine.jobs[version: machine.jobs[job: job].current].queue
-        return machine.scheduleIndexes(of: job).contains { machine.schedules[$0].isActive }
+        return machine.isInService(job) && !machine.isWatched(job: job)
+          && machine.scheduleIndexes(of: job).contains { machine.schedules[$0].isActive }
           && machine.demands(ofJob: job, queue: queue).contains { machine.depends($0, on: workers) }
       }
     }
