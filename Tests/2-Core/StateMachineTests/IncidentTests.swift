@@ -240,13 +240,14 @@ import Units
   @Test func recoveryBelongsToTheIncidentThatHeldItBack() {
     var inbox = Inbox()
     for name in ["both", "other"] { inbox.strand(name, on: "db1") }
+    inbox.node.edit("both", "notify") {
+      $0.notify = NotifyPolicy(to: [SingleNode.ops], longerThan: .seconds(30))
+    }
     #expect(inbox.wait(.minutes(16)) == [.didNotStart])
     let session = inbox.node.session("db1")
     let grants = inbox.node.dispatch([session], credits: 2)
-    for grant in grants where grant.jobName == "both" { inbox.node.fail(grant) }
-    inbox.node.tick(after: .seconds(5))
-    for retry in inbox.node.dispatch([session], credits: 1) { inbox.node.fail(retry) }
-    inbox.wait()
+    inbox.wait(.minutes(1))
+    for grant in grants where grant.jobName == "both" { inbox.node.complete(grant) }
     #expect(inbox.last?.incident?.id == "job/both")
     _ = inbox.node.enqueue("both")
     for grant in inbox.node.dispatch([session], credits: 1) { inbox.node.complete(grant) }

@@ -58,6 +58,18 @@ import Units
     #expect(subjects.map { $0.split(separator: " ")[2] } == ["0", "6", "7", "7"])
   }
 
+  @Test func onlyAdminsCanListTheTextOfASummary() throws {
+    var node = SingleNode.withTwoTeams()
+    node.grant("olga", .operator)
+    var settings = turnedOn(true)
+    settings.operators = [SingleNode.ops]
+    node.send(.updateNoticeSettings, UpdateNoticeSettingsRequest(settings: settings))
+    let command = node.machine.sendSummary(Bytes("subject\n\ntokens".utf8), at: node.clock)
+    node.apply([try #require(command)])
+    let seen = ["ann", "olga"].map { node.listedNotifications(by: $0).map(\.summary) }
+    #expect(seen == [["subject\n\ntokens"], ["subject"]])
+  }
+
   @Test mutating func summaryListsMissedRuns() throws {
     inbox.node.job("nightly", notify: nil, schedule: "0 0 * * *")
     var output = ApplyOutput()

@@ -181,7 +181,8 @@ extension StateMachine {
       return try listIncidents(ListIncidentsRequest(decoding: query.body), query.principal)
     case .listSilences:
       return try listSilences(ListSilencesRequest(decoding: query.body), visibility)
-    case .listNotices: return try listNotices(ListNoticesRequest(decoding: query.body), visibility)
+    case .listNotices:
+      return try listNotices(ListNoticesRequest(decoding: query.body), query.principal)
     case .getModule:
       let request = try GetModuleRequest(decoding: query.body)
       guard shows(module: request.module, to: visibility) else {

@@ -47,9 +47,10 @@ extension StateMachine {
     return channel
   }
 
-  func listNotices(_ request: ListNoticesRequest, _ visibility: Visibility) throws(Failure)
+  func listNotices(_ request: ListNoticesRequest, _ principal: String?) throws(Failure)
     -> QueryStep
   {
+    let visibility = visibility(for: principal)
     let page = try Page(
       of: "notices", request.pageSize, request.pageToken, "", "", fields: [],
       path: "\(request.job) \(request.recipient) \(request.undelivered)")
@@ -66,8 +67,15 @@ extension StateMachine {
     }
     let found = page.select(
       serials.sorted(), key: { $0 }, { view(ofNotification: $0, visibility) }, { _, _ in .none })
+    var notices = found.messages
+    // A summary lists tokens, which only admins may see.
+    if self.visibility(for: principal, as: .admin).isLimited {
+      for index in notices.indices {
+        notices[index].summary = String(notices[index].summary.prefix { !$0.isNewline })
+      }
+    }
     return .answer(
-      ListNoticesResponse(notices: found.messages, nextPageToken: found.token).encoded())
+      ListNoticesResponse(notices: notices, nextPageToken: found.token).encoded())
   }
 
   private func view(ofNotification serial: UInt64, _ visibility: Visibility) -> JobNotice {
