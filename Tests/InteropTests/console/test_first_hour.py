@@ -37,7 +37,7 @@ class FirstHour(ConsoleTest):
         server = MailServer(password="open sesame", tls_context=tls)
         self.addCleanup(server.stop)
         self.open("/")
-        expect(self.item("To do")).to_have_count(5)
+        expect(self.item("To do")).to_have_count(6)
         self.look("checklist")
 
         self.press("New flow…")
