@@ -31,6 +31,8 @@ class Manual(ConsoleTest):
             return response.status, response.read().decode(errors="replace")
 
     def test_the_search_works_in_the_console_and_from_files(self):
+        # Chromium mentions this if the first result is a section, and so has a fragment.
+        self.tolerated = [*self.tolerated, "Autofocus processing was blocked"]
         for start in f"{self.site.url}/docs", (BIN / "manual/guides/jobs.html").as_uri():
             with self.subTest(start):
                 self.page.goto(start)
