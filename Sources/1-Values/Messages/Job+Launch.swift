@@ -1,8 +1,16 @@
+import Units
+
 extension Job {
   /// The value of `schedule` that means `at_boot`.
   public static let bootSchedule = "@reboot"
 
   public var isCommand: Bool { !command.isEmpty }
+
+  /// Whether the handler names a JavaScript or TypeScript function of a module.
+  public var runsJavaScript: Bool {
+    let function = HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler)
+    return !module.isEmpty && function != nil && function?.runtime != .python
+  }
 
   /// Whether `stopOnError` applies to the command: it has several lines, and a POSIX shell runs it.
   public var hasShellLines: Bool {

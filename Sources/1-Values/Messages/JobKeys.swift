@@ -13,7 +13,7 @@ public enum JobKeys {
       "finishWithin": "timeouts.finish_within", "killGrace": "timeouts.kill_grace",
       "concurrency": "concurrency.limit", "concurrencyPerKey": "concurrency.limit_per_key",
       "concurrencyPointer": "concurrency.key_pointer", "on": "placement.required",
-      "target": "target.mode",
+      "target": "target.mode", "maxOverrun": "timeouts.max_overrun",
     ],
     Schedule.typeName: [
       "timezone": "zone", "every": "interval.every", "anchorTime": "interval.anchor_time",

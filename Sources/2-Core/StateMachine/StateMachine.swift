@@ -24,6 +24,7 @@ public struct StateMachine: Sendable {
   public internal(set) var version = StateMachine.firstVersion {
     didSet {
       jobs.countsByVersion = version <= Version2.last
+      jobs.followsLibraries = version.follows(.libraryDeploys)
       if version.follows(.keyFingerprints) { idempotency.dropExactKeys() }
     }
   }

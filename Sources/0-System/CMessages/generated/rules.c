@@ -36,6 +36,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 32, 0},
   {9, 0, 0, 32, 0},
   {9, 0, 0, 0, 0},
+  {12, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1465,6 +1466,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 8, 0},
   {65535, 0, 2, 8, 0},
   {65535, 0, 2, 8, 0},
+  {65535, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 2, 32, 0},
@@ -2718,13 +2720,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 1, 0, 0},
-  {12, 0, 1, 2, 10},
+  {12, 0, 1, 2, 11},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
+  {12, 0, 1, 2, 10},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2924,6 +2927,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {11, 0, 2, 0, 0},
   {11, 0, 1, 0, 0},
   {12, 0, 1, 1, 0},
+  {12, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 394, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -3540,6 +3544,7 @@ const char *const carillon_field_names[] = {
   "finish_within",
   "kill_grace",
   "without_contact",
+  "max_overrun",
   NULL,
   "limit",
   "limit_per_key",
@@ -4969,6 +4974,7 @@ const char *const carillon_field_names[] = {
   "max_result_bytes",
   "started_by",
   "started_by_name",
+  "max_overrun",
   NULL,
   "execution",
   "job",
@@ -6229,6 +6235,7 @@ const char *const carillon_field_names[] = {
   NULL,
   "order_group",
   "watched",
+  "exact_integers",
   NULL,
   "name",
   "job",
@@ -6428,6 +6435,7 @@ const char *const carillon_field_names[] = {
   "commit",
   "compare_only",
   "expected_versions",
+  "orphan",
   NULL,
   "items",
   NULL,
@@ -7018,480 +7026,480 @@ const carillon_message_rule carillon_message_rules[] = {
   {10, 3, 65535, 0, 0}, /* carillon.v1.ListNote */
   {13, 3, 6, 0, 0}, /* carillon.v1.TimeRange */
   {16, 10, 9, 0, 0}, /* carillon.v1.RetryPolicy */
-  {26, 8, 9, 0, 0}, /* carillon.v1.Timeouts */
-  {34, 4, 9, 0, 0}, /* carillon.v1.Concurrency */
-  {38, 5, 9, 0, 0}, /* carillon.v1.RateLimit */
-  {43, 4, 9, 0, 0}, /* carillon.v1.Deduplication */
-  {47, 3, 9, 0, 0}, /* carillon.v1.Placement */
-  {50, 10, 10, 0, 0}, /* carillon.v1.Target */
-  {60, 3, 9, 0, 0}, /* carillon.v1.PoolClaim */
-  {63, 10, 1, 0, 0}, /* carillon.v1.ResourceLimits */
-  {73, 6, 12, 0, 0}, /* carillon.v1.Approval */
-  {79, 5, 9, 0, 0}, /* carillon.v1.Retention */
-  {84, 4, 9, 0, 0}, /* carillon.v1.Retention.Rule */
-  {88, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
-  {93, 0, 0, 0, 0}, /* carillon.v1.Isolation */
-  {93, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
-  {96, 12, 11, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {108, 27, 65535, 0, 0}, /* carillon.v1.JobHealth */
-  {135, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {138, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {143, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {146, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {156, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {162, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
-  {166, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {186, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {192, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {196, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {201, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {204, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {209, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {212, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {232, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {236, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {239, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {244, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {247, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {250, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
-  {255, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {255, 20, 10, 0, 0}, /* carillon.v1.Issuer */
-  {275, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
-  {278, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
-  {280, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
-  {285, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
-  {288, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
-  {293, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
-  {297, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
-  {300, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
-  {304, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
-  {309, 8, 65535, 0, 0}, /* carillon.v1.Person */
-  {317, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
-  {320, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
-  {325, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
-  {328, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
-  {330, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
-  {332, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
-  {340, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {340, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {348, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {352, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {352, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {355, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {359, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {364, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {364, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {370, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {376, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {380, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {395, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {400, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {404, 23, 65535, 0, 0}, /* carillon.v1.Team */
-  {427, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
-  {431, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
-  {439, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
-  {442, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
-  {444, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
-  {449, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
-  {452, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
-  {457, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
-  {461, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
-  {464, 32, 65535, 0, 0}, /* carillon.v1.Operation */
-  {496, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
-  {501, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {503, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {508, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {513, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {515, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {517, 147, 65535, 0, 0}, /* carillon.v1.Execution */
-  {664, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
-  {668, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {675, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {683, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {707, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {719, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {723, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
-  {736, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {769, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {775, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {777, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {779, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {783, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {795, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {800, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {802, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {807, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {813, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {816, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {827, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
-  {832, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {840, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {845, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {853, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {856, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {861, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {870, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {878, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {886, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {892, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {899, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {902, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {904, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {911, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {916, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {949, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {952, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {957, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {960, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {962, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {965, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {972, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {977, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {1009, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {1023, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {1025, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {1031, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {1039, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {1100, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1104, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1110, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1113, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1115, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1121, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1126, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1131, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1135, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1140, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1142, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1147, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1151, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1156, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1161, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1164, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1173, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1181, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1186, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1191, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1196, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1205, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1211, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1214, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1235, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1238, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1240, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1245, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1248, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1253, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1257, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1261, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1266, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1283, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1289, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1340, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1345, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1350, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1353, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1356, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1369, 94, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1463, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1484, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1489, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1492, 31, 12, 0, 0}, /* carillon.v1.Complete */
-  {1523, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1554, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1558, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1567, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1579, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1581, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1585, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1591, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
-  {1604, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1606, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1609, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1612, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1620, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1626, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1631, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1633, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1644, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1647, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1651, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1653, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1655, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1659, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1663, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1669, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1673, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1677, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1679, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1683, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1686, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1690, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1693, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1697, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1700, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1704, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1706, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1712, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1718, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1744, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1749, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1754, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1756, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1761, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1764, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
-  {1778, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
-  {1780, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1818, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1821, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1825, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1827, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1832, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1837, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1842, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1847, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1849, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1853, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1858, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1892, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1895, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1897, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1902, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1905, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1910, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1914, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1923, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1927, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1930, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1932, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1939, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1949, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1952, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1956, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1959, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {2009, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {2014, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {2018, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {2025, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2066, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2066, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2070, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2073, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2081, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2090, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2094, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2098, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2103, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2111, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2115, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2117, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2121, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2123, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2127, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2133, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2135, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2138, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2143, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2151, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2157, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2161, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2164, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2168, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2168, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2174, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2196, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2199, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2202, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2207, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2209, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2211, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2217, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2226, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2234, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2240, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2244, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2249, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2252, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2256, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2259, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2266, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2271, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2279, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2288, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2326, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2329, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2331, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2336, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2339, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2344, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2348, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2395, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2398, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2400, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2405, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2408, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2413, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2417, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2421, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2423, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2428, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2434, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2438, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2441, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2444, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2450, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2454, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2456, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2461, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2466, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2470, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2474, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2477, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2483, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2485, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2488, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2490, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2494, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2497, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2502, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2508, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2511, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2515, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2519, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2554, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2560, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2563, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2567, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2569, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2575, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2580, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2587, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2590, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2594, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2599, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2601, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2607, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2609, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2612, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2618, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2620, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2622, 101, 65535, 0, 0}, /* carillon.v1.Job */
-  {2723, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2753, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2769, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2773, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2776, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2779, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2784, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2787, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2790, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2793, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2795, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2802, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2807, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2816, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2821, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2852, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2857, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2860, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2863, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2871, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2876, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2881, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2886, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2889, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2894, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2906, 16, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2922, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2924, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2930, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2935, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2938, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2942, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2956, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2961, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2964, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2974, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2978, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2980, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2983, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2989, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2995, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2997, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2999, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3002, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3007, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {3030, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3038, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3045, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3049, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3062, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3067, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3075, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3077, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3082, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3091, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3093, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3098, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3102, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3105, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3110, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3115, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3119, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3122, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3125, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3132, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3139, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3180, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3211, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3243, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3257, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3257, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3262, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3265, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3267, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3270, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3273, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3278, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3282, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3288, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3291, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3294, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3296, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3298, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3300, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3314, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3334, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3339, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3342, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3346, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3349, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3354, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3357, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3359, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3380, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3383, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3385, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3390, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3393, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3398, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3402, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3404, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3406, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3410, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3414, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3419, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3422, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3426, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3431, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3433, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3437, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3484, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3490, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3490, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3495, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3498, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {26, 9, 12, 0, 0}, /* carillon.v1.Timeouts */
+  {35, 4, 9, 0, 0}, /* carillon.v1.Concurrency */
+  {39, 5, 9, 0, 0}, /* carillon.v1.RateLimit */
+  {44, 4, 9, 0, 0}, /* carillon.v1.Deduplication */
+  {48, 3, 9, 0, 0}, /* carillon.v1.Placement */
+  {51, 10, 10, 0, 0}, /* carillon.v1.Target */
+  {61, 3, 9, 0, 0}, /* carillon.v1.PoolClaim */
+  {64, 10, 1, 0, 0}, /* carillon.v1.ResourceLimits */
+  {74, 6, 12, 0, 0}, /* carillon.v1.Approval */
+  {80, 5, 9, 0, 0}, /* carillon.v1.Retention */
+  {85, 4, 9, 0, 0}, /* carillon.v1.Retention.Rule */
+  {89, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
+  {94, 0, 0, 0, 0}, /* carillon.v1.Isolation */
+  {94, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
+  {97, 12, 11, 0, 0}, /* carillon.v1.NotifyPolicy */
+  {109, 27, 65535, 0, 0}, /* carillon.v1.JobHealth */
+  {136, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
+  {139, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {144, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {147, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {157, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {163, 4, 65535, 0, 0}, /* carillon.v1.FieldChange */
+  {167, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {187, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {193, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {197, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {202, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {205, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {210, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {213, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {233, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {237, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {240, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {245, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {248, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {251, 5, 11, 0, 0}, /* carillon.v1.SignInRequest */
+  {256, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {256, 20, 10, 0, 0}, /* carillon.v1.Issuer */
+  {276, 3, 10, 0, 0}, /* carillon.v1.CreateIssuerRequest */
+  {279, 2, 65535, 0, 0}, /* carillon.v1.GetIssuerRequest */
+  {281, 5, 65535, 0, 0}, /* carillon.v1.ListIssuersRequest */
+  {286, 3, 65535, 0, 0}, /* carillon.v1.ListIssuersResponse */
+  {289, 5, 10, 2, 1}, /* carillon.v1.UpdateIssuerRequest */
+  {294, 4, 10, 0, 0}, /* carillon.v1.DeleteIssuerRequest */
+  {298, 3, 65535, 0, 0}, /* carillon.v1.GetSignInOptionsRequest */
+  {301, 4, 65535, 0, 0}, /* carillon.v1.SignInOptions */
+  {305, 5, 65535, 0, 0}, /* carillon.v1.BrowserLogin */
+  {310, 8, 65535, 0, 0}, /* carillon.v1.Person */
+  {318, 3, 11, 0, 0}, /* carillon.v1.SetLockOutRequest */
+  {321, 5, 65535, 0, 0}, /* carillon.v1.ListPeopleRequest */
+  {326, 3, 65535, 0, 0}, /* carillon.v1.ListPeopleResponse */
+  {329, 2, 65535, 0, 0}, /* carillon.v1.GetDisplayNamesRequest */
+  {331, 2, 65535, 0, 0}, /* carillon.v1.DisplayNames */
+  {333, 8, 10, 0, 0}, /* carillon.v1.ExchangeTokenRequest */
+  {341, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {341, 8, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {349, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {353, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {353, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {356, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {360, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {365, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {365, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {371, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {377, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {381, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {396, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {401, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {405, 23, 65535, 0, 0}, /* carillon.v1.Team */
+  {428, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
+  {432, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
+  {440, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
+  {443, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
+  {445, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
+  {450, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
+  {453, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
+  {458, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
+  {462, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
+  {465, 32, 65535, 0, 0}, /* carillon.v1.Operation */
+  {497, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
+  {502, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {504, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {509, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {514, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {516, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {518, 147, 65535, 0, 0}, /* carillon.v1.Execution */
+  {665, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
+  {669, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {676, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {684, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {708, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {720, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {724, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
+  {737, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {770, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {776, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {778, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {780, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {784, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {796, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {801, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {803, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {808, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {814, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {817, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {828, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {833, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {841, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {846, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {854, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {857, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {862, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {871, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {879, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {887, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {893, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {900, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {903, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {905, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {912, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {917, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {950, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {953, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {958, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {961, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {963, 3, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {966, 7, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {973, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {978, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {1010, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {1024, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {1026, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {1032, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {1040, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1101, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1105, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1111, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1114, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1116, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1122, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1127, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1132, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1136, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1141, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1143, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1148, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1152, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1157, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1162, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1165, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1174, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1182, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1187, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1192, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1197, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1206, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1212, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1215, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1236, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1239, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1241, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1246, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1249, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1254, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1258, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1262, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1267, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1284, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1290, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1341, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1346, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1351, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1354, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1357, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1370, 95, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1465, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1486, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1491, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1494, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1525, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1556, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1560, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1569, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1581, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1583, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1587, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1593, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1606, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1608, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1611, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1614, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1622, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1628, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1633, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1635, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1646, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1649, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1653, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1655, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1657, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1661, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1665, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1671, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1675, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1679, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1681, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1685, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1688, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1692, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1695, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1699, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1702, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1706, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1708, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1714, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1720, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1746, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1751, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1756, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1758, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1763, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1766, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1780, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1782, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1820, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1823, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1827, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1829, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1834, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1839, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1844, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1849, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1851, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1855, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1860, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1894, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1897, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1899, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1904, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1907, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1912, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1916, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1925, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1929, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1932, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1934, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1941, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1951, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1954, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1958, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1961, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2011, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2016, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2020, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2027, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2068, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2068, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2072, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2075, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2083, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2092, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2096, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2100, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2105, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2113, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2117, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2119, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2123, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2125, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2129, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2135, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2137, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2140, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2145, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2153, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2159, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2163, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2166, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2170, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2170, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2176, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2198, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2201, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2204, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2209, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2211, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2213, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2219, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2228, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2236, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2242, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2246, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2251, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2254, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2258, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2261, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2268, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2273, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2281, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2290, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2328, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2331, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2333, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2338, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2341, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2346, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2350, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2397, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2400, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2402, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2407, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2410, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2415, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2419, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2423, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2425, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2430, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2436, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2440, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2443, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2446, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2454, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2456, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2458, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2463, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2468, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2472, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2476, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2479, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2485, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2487, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2490, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2492, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2496, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2499, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2504, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2510, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2513, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2517, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2521, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2556, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2562, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2565, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2569, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2571, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2577, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2582, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2589, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2592, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2596, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2601, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2603, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2609, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2611, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2614, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2620, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2622, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2624, 102, 65535, 0, 0}, /* carillon.v1.Job */
+  {2726, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2756, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2772, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2776, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2779, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2782, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2787, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2790, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2793, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2796, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2798, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2805, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2810, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2819, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2824, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2855, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2860, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2863, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2866, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2874, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2879, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2884, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2889, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2892, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2897, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2909, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2926, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2928, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2934, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2939, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2942, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2946, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2960, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2965, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2968, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2978, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2982, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2984, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2987, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2993, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2999, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3001, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3003, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3006, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3011, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3034, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3042, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3049, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3053, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3066, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3071, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3079, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3081, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3086, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3095, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3097, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3102, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3106, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3109, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3114, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3119, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3123, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3126, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3129, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3136, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3143, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3184, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3215, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3247, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3261, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3261, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3266, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3269, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3271, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3274, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3277, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3282, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3286, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3292, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3295, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3298, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3300, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3302, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3304, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3318, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3338, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3343, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3346, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3350, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3353, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3358, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3361, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3363, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3384, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3387, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3389, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3394, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3397, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3402, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3406, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3408, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3410, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3414, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3418, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3423, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3426, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3430, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3435, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3437, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3441, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3488, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3494, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3494, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3499, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3502, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7622,6 +7630,7 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65534,
+  12,
   12,
   0,
   1,
@@ -8119,6 +8128,7 @@ const char *const carillon_value_names[] = {
   NULL,
   NULL,
   "MEMBER_MOVED",
+  "WORK_ORPHANED",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8488,143 +8498,143 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 17}, /* carillon.v1.Access.Role */
-  {17, 111}, /* carillon.v1.Warning.Code */
-  {128, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {131, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {134, 7}, /* carillon.v1.Deduplication.Conflict */
-  {141, 4}, /* carillon.v1.Target.Mode */
-  {145, 3}, /* carillon.v1.Isolation.Mode */
-  {148, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {159, 6}, /* carillon.v1.JobHealth.State */
-  {165, 28}, /* carillon.v1.JobHealth.Reason */
-  {193, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {196, 11}, /* carillon.v1.Operation.Kind */
-  {207, 6}, /* carillon.v1.Operation.State */
-  {213, 10}, /* carillon.v1.Execution.State */
-  {223, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {227, 11}, /* carillon.v1.Execution.Origin */
-  {238, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {242, 27}, /* carillon.v1.Waiting.Reason */
-  {269, 5}, /* carillon.v1.Waiting.Subject */
-  {274, 9}, /* carillon.v1.Attempt.Outcome */
-  {283, 5}, /* carillon.v1.ApprovalState.Decision */
-  {288, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {295, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {315, 4}, /* carillon.v1.LogLine.Stream */
-  {319, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {325, 7}, /* carillon.v1.Schedule.Overlap */
-  {332, 4}, /* carillon.v1.Schedule.CatchUp */
-  {336, 8}, /* carillon.v1.Interval.Unit */
-  {344, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {348, 12}, /* carillon.v1.Skip.Reason */
-  {360, 5}, /* carillon.v1.Hold.Scope */
-  {365, 3}, /* carillon.v1.LogChunk.Compression */
-  {368, 3}, /* carillon.v1.CrashReport.Evidence */
-  {371, 6}, /* carillon.v1.Worker.State */
-  {377, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {382, 8}, /* carillon.v1.ClusterMember.Role */
-  {390, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {394, 4}, /* carillon.v1.ClusterMember.Transport */
-  {398, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {404, 6}, /* carillon.v1.CertificateTerm.Use */
-  {410, 11}, /* carillon.v1.Alert.Kind */
-  {421, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {425, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {429, 4}, /* carillon.v1.Consumer.Mode */
-  {433, 3}, /* carillon.v1.Host.State */
-  {436, 6}, /* carillon.v1.Host.AwayReason */
-  {442, 3}, /* carillon.v1.Job.CleanupScope */
-  {445, 4}, /* carillon.v1.FlowStep.When */
-  {449, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {452, 8}, /* carillon.v1.JobRevision.Cause */
-  {460, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {464, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {469, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {473, 3}, /* carillon.v1.Module.State */
-  {476, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {483, 3}, /* carillon.v1.NoticeChannel.Format */
-  {486, 7}, /* carillon.v1.JobNotice.State */
+  {17, 112}, /* carillon.v1.Warning.Code */
+  {129, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {132, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {135, 7}, /* carillon.v1.Deduplication.Conflict */
+  {142, 4}, /* carillon.v1.Target.Mode */
+  {146, 3}, /* carillon.v1.Isolation.Mode */
+  {149, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {160, 6}, /* carillon.v1.JobHealth.State */
+  {166, 28}, /* carillon.v1.JobHealth.Reason */
+  {194, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {197, 11}, /* carillon.v1.Operation.Kind */
+  {208, 6}, /* carillon.v1.Operation.State */
+  {214, 10}, /* carillon.v1.Execution.State */
+  {224, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {228, 11}, /* carillon.v1.Execution.Origin */
+  {239, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {243, 27}, /* carillon.v1.Waiting.Reason */
+  {270, 5}, /* carillon.v1.Waiting.Subject */
+  {275, 9}, /* carillon.v1.Attempt.Outcome */
+  {284, 5}, /* carillon.v1.ApprovalState.Decision */
+  {289, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {296, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {316, 4}, /* carillon.v1.LogLine.Stream */
+  {320, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {326, 7}, /* carillon.v1.Schedule.Overlap */
+  {333, 4}, /* carillon.v1.Schedule.CatchUp */
+  {337, 8}, /* carillon.v1.Interval.Unit */
+  {345, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {349, 12}, /* carillon.v1.Skip.Reason */
+  {361, 5}, /* carillon.v1.Hold.Scope */
+  {366, 3}, /* carillon.v1.LogChunk.Compression */
+  {369, 3}, /* carillon.v1.CrashReport.Evidence */
+  {372, 6}, /* carillon.v1.Worker.State */
+  {378, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {383, 8}, /* carillon.v1.ClusterMember.Role */
+  {391, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {395, 4}, /* carillon.v1.ClusterMember.Transport */
+  {399, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {405, 6}, /* carillon.v1.CertificateTerm.Use */
+  {411, 11}, /* carillon.v1.Alert.Kind */
+  {422, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {426, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {430, 4}, /* carillon.v1.Consumer.Mode */
+  {434, 3}, /* carillon.v1.Host.State */
+  {437, 6}, /* carillon.v1.Host.AwayReason */
+  {443, 3}, /* carillon.v1.Job.CleanupScope */
+  {446, 4}, /* carillon.v1.FlowStep.When */
+  {450, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {453, 8}, /* carillon.v1.JobRevision.Cause */
+  {461, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {465, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {470, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {474, 3}, /* carillon.v1.Module.State */
+  {477, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {484, 3}, /* carillon.v1.NoticeChannel.Format */
+  {487, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
-  [145] = "The cluster propagates only `traceparent`.",
-  [167] = "Tokens have no names. Use `id` and `principal`.",
-  [169] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [171] = "Roles belong to principals, not to tokens. Use a binding.",
-  [173] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
-  [174] = "RevokeToken deletes the token, so a revoked token is never returned.",
-  [183] = "A token changes only through RotateToken, which sets `expire_time`.",
-  [184] = "Tokens have no labels. Select them by the name of their principal.",
-  [189] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
-  [194] = "This field is always empty, because only the caller knows the secret.",
-  [230] = "Bindings have no labels. Select them by the name of their principal.",
-  [238] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [482] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
-  [534] = "Use `start_time`, `end_time` and the times in `attempts`.",
-  [537] = "Executions have no versions. Use FollowExecution to receive each change.",
-  [574] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [681] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [695] = "The log of every attempt begins at offset 0.",
-  [709] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [715] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [716] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [717] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [722] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [806] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [815] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [881] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [1083] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [1090] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [1092] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1363] = "Send all requests that have no result again. None is applied twice.",
-  [1366] = "Use the results of log chunks to limit the rate of logs.",
-  [1399] = "Use the member `event` of the listener's payload.",
-  [1619] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1729] = "A session does not belong to any node.",
-  [1733] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1735] = "Use `create_time` and the `worker.*` events.",
-  [1738] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1782] = "Queues have no IDs. Use `name`.",
-  [1792] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1799] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1965] = "Use `address`, which also serves clients.",
-  [1982] = "Use `log_bytes` for the size of the log.",
-  [1983] = "Use Diagnose, which compares the clocks.",
-  [1985] = "Use the node's metrics.",
-  [1986] = "Use the node's metrics.",
+  [146] = "The cluster propagates only `traceparent`.",
+  [168] = "Tokens have no names. Use `id` and `principal`.",
+  [170] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [172] = "Roles belong to principals, not to tokens. Use a binding.",
+  [174] = "Recording it would turn every read into a write. Use ListAuditEvents to see the changes that a principal made.",
+  [175] = "RevokeToken deletes the token, so a revoked token is never returned.",
+  [184] = "A token changes only through RotateToken, which sets `expire_time`.",
+  [185] = "Tokens have no labels. Select them by the name of their principal.",
+  [190] = "Only the caller knows a new token's secret, so creating it is harmless. Undo it with RevokeToken.",
+  [195] = "This field is always empty, because only the caller knows the secret.",
+  [231] = "Bindings have no labels. Select them by the name of their principal.",
+  [239] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [483] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
+  [535] = "Use `start_time`, `end_time` and the times in `attempts`.",
+  [538] = "Executions have no versions. Use FollowExecution to receive each change.",
+  [575] = "Masking leaves a marker in the text itself, so no list is needed.",
+  [682] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [696] = "The log of every attempt begins at offset 0.",
+  [710] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [716] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [717] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [718] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [723] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [807] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [816] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [882] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [1084] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [1091] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [1093] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1364] = "Send all requests that have no result again. None is applied twice.",
+  [1367] = "Use the results of log chunks to limit the rate of logs.",
+  [1400] = "Use the member `event` of the listener's payload.",
+  [1621] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1731] = "A session does not belong to any node.",
+  [1735] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1737] = "Use `create_time` and the `worker.*` events.",
+  [1740] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1784] = "Queues have no IDs. Use `name`.",
+  [1794] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1801] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1967] = "Use `address`, which also serves clients.",
+  [1984] = "Use `log_bytes` for the size of the log.",
+  [1985] = "Use Diagnose, which compares the clocks.",
   [1987] = "Use the node's metrics.",
-  [1988] = "Use `log_bytes` for the size of the log.",
-  [2027] = "A cluster has no name. Use its ID in `cluster`.",
-  [2172] = "Use the time of the event `zones.updated`.",
-  [2193] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [3020] = "Use `Job.isolation`.",
-  [3025] = "Use `Job.labels`.",
-  [3033] = "Use `Job.description`.",
-  [3444] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3445] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3446] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3447] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3461] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3466] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3467] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3468] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3470] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3471] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3472] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3473] = "Use `retention`.",
-  [3474] = "Use `retention`.",
-  [3478] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3501] = NULL,
+  [1988] = "Use the node's metrics.",
+  [1989] = "Use the node's metrics.",
+  [1990] = "Use `log_bytes` for the size of the log.",
+  [2029] = "A cluster has no name. Use its ID in `cluster`.",
+  [2174] = "Use the time of the event `zones.updated`.",
+  [2195] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3024] = "Use `Job.isolation`.",
+  [3029] = "Use `Job.labels`.",
+  [3037] = "Use `Job.description`.",
+  [3448] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3449] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3450] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3451] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3465] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3470] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3471] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3472] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3474] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3475] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3476] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3477] = "Use `retention`.",
+  [3478] = "Use `retention`.",
+  [3482] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3505] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [204] = "Retention runs continuously, and is not an operation.",
-  [205] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [206] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [235] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [367] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [375] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [376] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [387] = "A node that is not a member is not listed.",
-  [493] = NULL,
+  [205] = "Retention runs continuously, and is not an operation.",
+  [206] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [207] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [236] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [368] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [376] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [377] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [388] = "A node that is not a member is not listed.",
+  [494] = NULL,
 };

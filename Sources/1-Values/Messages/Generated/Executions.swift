@@ -397,8 +397,8 @@ public struct Execution: WireMessage {
   public var omittedHosts: [OmittedHosts] = []
   /// Whether the command has ended, and the attempt is waiting for its host to come back from a reboot.
   public var awaitingReboot: Bool = false
-  /// Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher
-  /// succeeds or an operator abandons the attempt.
+  /// Why the current attempt could not be stopped. The execution stays RUNNING until the work ends, a
+  /// handler's `max_overrun` has passed, or an operator abandons the attempt.
   public var stopError: String = ""
   /// Why the cluster has not accepted the report of the current attempt, whose handler has ended. The
   /// execution stays RUNNING while its worker repeats or corrects the report.

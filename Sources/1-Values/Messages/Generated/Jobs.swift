@@ -252,6 +252,7 @@ public struct Job: WireMessage {
   /// within 30 minutes if there is none. In a flow, set the field on the step that reboots.
   public var expectReboot: Bool = false
   public var interruptionUsesRetry: Bool?
+  public var exactIntegers: Bool?
   /// Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part,
   /// and a trailing `**` matches one or more.
   ///
@@ -320,7 +321,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, orderGroup: String = "", isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, watched: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, orderGroup: String = "", isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, exactIntegers: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, watched: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -380,6 +381,7 @@ public struct Job: WireMessage {
     self.sshHosts = sshHosts
     self.expectReboot = expectReboot
     self.interruptionUsesRetry = interruptionUsesRetry
+    self.exactIntegers = exactIntegers
     self.event = event
     self.filter = filter
     self.coalesce = coalesce
@@ -1318,8 +1320,12 @@ public struct ApplyJobsRequest: WireMessage {
   /// If this is not empty, it has one version for each of `jobs`, and the call fails with ABORTED
   /// (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
   public var expectedVersions: [UInt64] = []
+  /// Lets `prune` delete a job whose waiting executions need an application's handler. Otherwise the call
+  /// fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`) if that job or one of `jobs` has an
+  /// edition. In any case, the deleted job has the warning WORK_ORPHANED.
+  public var orphan: Bool = false
 
-  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false, expectedVersions: [UInt64] = []) {
+  public init(jobs: [Job] = [], prune: Bool = false, owner: String = "", validateOnly: Bool = false, outdatedSchedules: [String] = [], withSchedules: Bool = false, schedules: [Schedule] = [], pruneOnly: [String] = [], commit: String = "", compareOnly: Bool = false, expectedVersions: [UInt64] = [], orphan: Bool = false) {
     self.jobs = jobs
     self.prune = prune
     self.owner = owner
@@ -1331,6 +1337,7 @@ public struct ApplyJobsRequest: WireMessage {
     self.commit = commit
     self.compareOnly = compareOnly
     self.expectedVersions = expectedVersions
+    self.orphan = orphan
   }
 
   public init() {}
@@ -1566,6 +1573,9 @@ extension Job: @unsafe ProtobufCBacked {
     self.expectReboot = unsafe c.pointee.expect_reboot != 0
     if unsafe c.pointee.interruption_uses_retry_presence_case.rawValue == 89 {
       self.interruptionUsesRetry = unsafe c.pointee.interruption_uses_retry != 0
+    }
+    if unsafe c.pointee.exact_integers_presence_case.rawValue == 101 {
+      self.exactIntegers = unsafe c.pointee.exact_integers != 0
     }
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -1814,6 +1824,10 @@ extension Job: @unsafe ProtobufCBacked {
       unsafe c.pointee.interruption_uses_retry_presence_case = .init(rawValue: 89)
       unsafe c.pointee.interruption_uses_retry = interruptionUsesRetry ? 1 : 0
     }
+    if let exactIntegers {
+      unsafe c.pointee.exact_integers_presence_case = .init(rawValue: 101)
+      unsafe c.pointee.exact_integers = exactIntegers ? 1 : 0
+    }
     if !event.isEmpty {
       unsafe c.pointee.event = Writing.bytes(event)
     }
@@ -1947,6 +1961,7 @@ extension Job: @unsafe ProtobufCBacked {
     if let sshHosts { writer.present("sshHosts", sshHosts) }
     writer.field("expectReboot", expectReboot)
     if let interruptionUsesRetry { writer.present("interruptionUsesRetry", interruptionUsesRetry) }
+    if let exactIntegers { writer.present("exactIntegers", exactIntegers) }
     writer.field("event", event)
     writer.field("filter", filter)
     writer.field("coalesce", coalesce)
@@ -3623,6 +3638,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_expected_versions > 0 {
       self.expectedVersions = unsafe Reading.numbers(c.pointee.n_expected_versions, c.pointee.expected_versions)
     }
+    self.orphan = unsafe c.pointee.orphan != 0
   }
 
   @inline(never)
@@ -3658,6 +3674,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_expected_versions = expectedVersions.count
       unsafe c.pointee.expected_versions = Writing.numbers(expectedVersions)
     }
+    unsafe c.pointee.orphan = orphan ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3673,6 +3690,7 @@ extension ApplyJobsRequest: @unsafe ProtobufCBacked {
     writer.field("commit", commit)
     writer.field("compareOnly", compareOnly)
     writer.field("expectedVersions", expectedVersions)
+    writer.field("orphan", orphan)
     writer.endObject()
   }
 }

@@ -159,6 +159,8 @@ public struct Warning: WireMessage {
     /// A member runs at another address than the one that the cluster has recorded. The subject is the
     /// member.
     case memberMoved
+    /// Executions of a deleted job wait for a handler that may leave with the job. The subject is the job.
+    case workOrphaned
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -220,6 +222,7 @@ public struct Warning: WireMessage {
       case 105: self = .teamSyncFailed
       case 106: self = .stopUndone
       case 110: self = .memberMoved
+      case 111: self = .workOrphaned
       default: self = .unrecognized(rawValue)
       }
     }
@@ -282,6 +285,7 @@ public struct Warning: WireMessage {
       case .teamSyncFailed: 105
       case .stopUndone: 106
       case .memberMoved: 110
+      case .workOrphaned: 111
       case .unrecognized(let value): value
       }
     }
@@ -344,11 +348,12 @@ public struct Warning: WireMessage {
       case .teamSyncFailed: "TEAM_SYNC_FAILED"
       case .stopUndone: "STOP_UNDONE"
       case .memberMoved: "MEMBER_MOVED"
+      case .workOrphaned: "WORK_ORPHANED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned]
   }
 
   /// The kind of warning.
@@ -556,8 +561,13 @@ public struct Timeouts: WireMessage {
   /// The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere
   /// meanwhile.
   public var withoutContact: TimeSpan?
+  /// How long to wait for a timed-out handler that a library's worker cannot stop. Default: 1h.
+  ///
+  /// The attempt keeps running meanwhile, so it holds its limits and is not retried. If the handler could
+  /// not notice the timeout, its outcome counts. With 0, the attempt ends after the kill grace period.
+  public var maxOverrun: TimeSpan?
 
-  public init(attempt: TimeSpan? = nil, total: TimeSpan? = nil, progress: TimeSpan? = nil, startWithin: TimeSpan? = nil, finishWithin: TimeSpan? = nil, killGrace: TimeSpan? = nil, withoutContact: TimeSpan? = nil) {
+  public init(attempt: TimeSpan? = nil, total: TimeSpan? = nil, progress: TimeSpan? = nil, startWithin: TimeSpan? = nil, finishWithin: TimeSpan? = nil, killGrace: TimeSpan? = nil, withoutContact: TimeSpan? = nil, maxOverrun: TimeSpan? = nil) {
     self.attempt = attempt
     self.total = total
     self.progress = progress
@@ -565,6 +575,7 @@ public struct Timeouts: WireMessage {
     self.finishWithin = finishWithin
     self.killGrace = killGrace
     self.withoutContact = withoutContact
+    self.maxOverrun = maxOverrun
   }
 
   public init() {}
@@ -1227,7 +1238,7 @@ public struct JobHealth: WireMessage {
     case paused
     /// STALE: no run has succeeded within `limit`.
     case noRecentSuccess
-    /// OVERDUE: the launcher of `execution` cannot stop its command.
+    /// OVERDUE: the launcher of `execution` cannot stop its command, or its handler outlasts its timeout.
     case stopFailed
     /// STALE: no run has succeeded since the scheduled time `since_time` of the schedule `subject`.
     /// `detail` is NO_RUN, UNFINISHED or CANCELLED.
@@ -1870,6 +1881,7 @@ extension Timeouts: @unsafe ProtobufCBacked {
     if unsafe c.pointee.finish_within != nil { self.finishWithin = try unsafe Reading.timeout(c.pointee.finish_within, "finish_within") }
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
     if unsafe c.pointee.without_contact != nil { self.withoutContact = try unsafe Reading.timeout(c.pointee.without_contact, "without_contact") }
+    if unsafe c.pointee.max_overrun != nil { self.maxOverrun = try unsafe Reading.timeout(c.pointee.max_overrun, "max_overrun") }
   }
 
   @inline(never)
@@ -1896,6 +1908,9 @@ extension Timeouts: @unsafe ProtobufCBacked {
     if let withoutContact {
       unsafe c.pointee.without_contact = Writing.timeout(withoutContact)
     }
+    if let maxOverrun {
+      unsafe c.pointee.max_overrun = Writing.timeout(maxOverrun)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1907,6 +1922,7 @@ extension Timeouts: @unsafe ProtobufCBacked {
     writer.field("finishWithin", finishWithin)
     writer.field("killGrace", killGrace)
     writer.field("withoutContact", withoutContact)
+    writer.field("maxOverrun", maxOverrun)
     writer.endObject()
   }
 }

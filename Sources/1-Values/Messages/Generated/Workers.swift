@@ -454,8 +454,11 @@ public struct Lease: WireMessage {
   public var startedBy: String = ""
   /// The email address or name of that principal, if it is a user of an issuer, and otherwise the principal.
   public var startedByName: String = ""
+  /// How long the attempt may continue after the worker has sent a `stop_error` for a timed-out handler.
+  /// If it is absent, the worker must not send one.
+  public var maxOverrun: TimeSpan?
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "") {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "", maxOverrun: TimeSpan? = nil) {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -502,6 +505,7 @@ public struct Lease: WireMessage {
     self.maxResultBytes = maxResultBytes
     self.startedBy = startedBy
     self.startedByName = startedByName
+    self.maxOverrun = maxOverrun
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -912,8 +916,9 @@ public struct ProgressReport: WireMessage {
   public var percent: UInt32 = 0
   /// A description of the current activity.
   public var message: String = ""
-  /// Why the attempt's launcher could not stop it. The job is then unhealthy until the attempt ends. A
-  /// report with this field does not change the attempt's progress.
+  /// Why the attempt could not be stopped. The job is then unhealthy until the attempt ends. A report with
+  /// this field does not change the attempt's progress. If the lease has `max_overrun`, the first such
+  /// report withdraws the timeout and moves the deadline by that much, unless the execution is cancelled.
   public var stopError: String = ""
 
   public init(execution: String = "", token: UInt64 = 0, percent: UInt32 = 0, message: String = "", stopError: String = "") {
@@ -1404,7 +1409,8 @@ public struct ReportProgressResponse: WireMessage {
 public struct CloseSessionRequest: WireMessage {
   /// The ID of the worker's session.
   public var session: String = ""
-  /// The `grant` number of the last lease that the worker received. It has no effect in this request.
+  /// The `grant` number of the last lease that the worker received, or 1 if there is none. Later leases
+  /// count as not started. With 0, and before release 0.6.0, all leases count as started.
   public var lastGrant: UInt64 = 0
   /// The leases that the worker returns. This field has no effect, because all of the session's leases
   /// are returned.
@@ -2641,6 +2647,7 @@ extension Lease: @unsafe ProtobufCBacked {
     self.maxResultBytes = unsafe c.pointee.max_result_bytes
     if unsafe c.pointee.started_by.len > 0 { self.startedBy = try unsafe Reading.text(c.pointee.started_by, "started_by") }
     if unsafe c.pointee.started_by_name.len > 0 { self.startedByName = try unsafe Reading.text(c.pointee.started_by_name, "started_by_name") }
+    if unsafe c.pointee.max_overrun != nil { self.maxOverrun = try unsafe Reading.timeout(c.pointee.max_overrun, "max_overrun") }
   }
 
   @inline(never)
@@ -2777,6 +2784,9 @@ extension Lease: @unsafe ProtobufCBacked {
     if !startedByName.isEmpty {
       unsafe c.pointee.started_by_name = Writing.bytes(startedByName)
     }
+    if let maxOverrun {
+      unsafe c.pointee.max_overrun = Writing.timeout(maxOverrun)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2829,6 +2839,7 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("maxResultBytes", maxResultBytes)
     writer.field("startedBy", startedBy)
     writer.field("startedByName", startedByName)
+    writer.field("maxOverrun", maxOverrun)
     writer.endObject()
   }
 }

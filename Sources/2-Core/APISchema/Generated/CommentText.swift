@@ -98,6 +98,7 @@ extension Comments {
     carillon.v1.ApplyJobsRequest.compare_only If true, `validate_only` does not check whether the caller may make the changes. This is implied for a viewer of the whole cluster that may not apply any jobs.
     carillon.v1.ApplyJobsRequest.expected_versions If this is not empty, it has one version for each of `jobs`, and the call fails with ABORTED (`VERSION_MISMATCH`) unless each job has its version. 0 means that the job must not exist.
     carillon.v1.ApplyJobsRequest.jobs The jobs to create or update.
+    carillon.v1.ApplyJobsRequest.orphan Lets `prune` delete a job whose waiting executions need an application's handler. Otherwise the call fails with FAILED_PRECONDITION (`JOB_HAS_LIVE_EXECUTIONS`) if that job or one of `jobs` has an edition. In any case, the deleted job has the warning WORK_ORPHANED.
     carillon.v1.ApplyJobsRequest.outdated_schedules The schedules, each as `job/name`, that the caller will delete or give a new payload right after this call. Their stored payloads do not have to match a new `payload_schema`. This call does not change them, so they fire with the stored payloads in the meantime. Unknown names are ignored.
     carillon.v1.ApplyJobsRequest.owner The owner of this set of jobs: the name of a module, or any name that you choose.
     carillon.v1.ApplyJobsRequest.prune If true, the jobs that belong to `owner` and are not in `jobs` are deleted. This requires `owner`.
@@ -322,7 +323,7 @@ extension Comments {
     carillon.v1.ChildResult.state The state in which the execution ended.
     carillon.v1.ChildResult.step The name of the step, or `outer/inner` for a step inside a step. It is empty for a child.
     carillon.v1.CloseSessionRequest.crash Set by the successor of a worker that crashed. The session's attempts end as LOST, including those with `without_contact`.
-    carillon.v1.CloseSessionRequest.last_grant The `grant` number of the last lease that the worker received. It has no effect in this request.
+    carillon.v1.CloseSessionRequest.last_grant The `grant` number of the last lease that the worker received, or 1 if there is none. Later leases count as not started. With 0, and before release 0.6.0, all leases count as started.
     carillon.v1.CloseSessionRequest.reason The reason for closing the session. Text beyond 256 bytes is truncated.
     carillon.v1.CloseSessionRequest.returned The leases that the worker returns. This field has no effect, because all of the session's leases are returned.
     carillon.v1.CloseSessionRequest.session The ID of the worker's session.
@@ -907,7 +908,7 @@ extension Comments {
     carillon.v1.Execution.start_time When the current or last attempt started.
     carillon.v1.Execution.state The current state.
     carillon.v1.Execution.step The name of the step, if the execution is a step of its parent.
-    carillon.v1.Execution.stop_error Why the launcher could not stop the current attempt. The execution stays RUNNING until the launcher succeeds or an operator abandons the attempt.
+    carillon.v1.Execution.stop_error Why the current attempt could not be stopped. The execution stays RUNNING until the work ends, a handler's `max_overrun` has passed, or an operator abandons the attempt.
     carillon.v1.Execution.target On how many hosts the execution runs.
     carillon.v1.Execution.timeouts The timeouts that the request specified.
     carillon.v1.Execution.trace The trace that the execution belongs to.
@@ -1300,6 +1301,7 @@ extension Comments {
     carillon.v1.Job.enabled Allow the job's executions to start. Default: true.	A job that an operator has disabled stays disabled through later deploys of its module.
     carillon.v1.Job.environment Environment variables for the command or handler. Their values are not expanded.
     carillon.v1.Job.event Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part, and a trailing `**` matches one or more.	Such a job is a listener. If a manifest lists the job under `listeners`, and this field is empty, the manifest's event and options apply.
+    carillon.v1.Job.exact_integers Give a JavaScript or TypeScript function integers beyond 2^53 as `bigint`, instead of rounding them. Default: true in edition 2027.
     carillon.v1.Job.expect_reboot The command reboots its host. The attempt succeeds when the host is back with a new boot ID.	The attempt fails if the command does, or if the host has not booted within the attempt's timeout, or within 30 minutes if there is none. In a flow, set the field on the step that reboots.
     carillon.v1.Job.fairness_pointer A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start.
     carillon.v1.Job.fairness_weight The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1.
@@ -1517,6 +1519,7 @@ extension Comments {
     carillon.v1.Lease.logs The limit on the size of the attempt's log.
     carillon.v1.Lease.masking The job's masking policy, combined with the cluster's rules.
     carillon.v1.Lease.max_attempts The maximum number of attempts: the first attempt plus the retries.
+    carillon.v1.Lease.max_overrun How long the attempt may continue after the worker has sent a `stop_error` for a timed-out handler. If it is absent, the worker must not send one.
     carillon.v1.Lease.max_result_bytes The maximum size of the result, in bytes. If it is 0, the limit is 1 MiB.
     carillon.v1.Lease.module The name of the job's module, if it has one.
     carillon.v1.Lease.origin What created the execution.
@@ -2114,7 +2117,7 @@ extension Comments {
     carillon.v1.ProgressReport.execution The ID of the execution.
     carillon.v1.ProgressReport.message A description of the current activity.
     carillon.v1.ProgressReport.percent The percentage of the work that is done, from 0 to 100.
-    carillon.v1.ProgressReport.stop_error Why the attempt's launcher could not stop it. The job is then unhealthy until the attempt ends. A report with this field does not change the attempt's progress.
+    carillon.v1.ProgressReport.stop_error Why the attempt could not be stopped. The job is then unhealthy until the attempt ends. A report with this field does not change the attempt's progress. If the lease has `max_overrun`, the first such report withdraws the timeout and moves the deadline by that much, unless the execution is cancelled.
     carillon.v1.ProgressReport.token The fencing token of the lease.
     carillon.v1.PromoteMemberRequest.expected_configuration_index If set, the call fails unless the current membership configuration has this log index.
     carillon.v1.PromoteMemberRequest.member The name of the member, or its number, such as `#4`.
@@ -2735,6 +2738,7 @@ extension Comments {
     carillon.v1.Timeouts.attempt The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command.
     carillon.v1.Timeouts.finish_within Report an execution as late if it is still unfinished this long after its earliest allowed start. The execution continues.	The cluster publishes the event `execution.late` and sends a notification.
     carillon.v1.Timeouts.kill_grace The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.	The default comes from the cluster setting `kill_grace`.
+    carillon.v1.Timeouts.max_overrun How long to wait for a timed-out handler that a library's worker cannot stop. Default: 1h.	The attempt keeps running meanwhile, so it holds its limits and is not retried. If the handler could not notice the timeout, its outcome counts. With 0, the attempt ends after the kill grace period.
     carillon.v1.Timeouts.progress Stop an attempt that reports no progress and writes no output for this long.	The attempt ends as TIMEOUT.
     carillon.v1.Timeouts.start_within Expire an execution that has not started this long after its scheduled time.	The execution ends as EXPIRED.
     carillon.v1.Timeouts.total The maximum duration of an execution, including waits and retries.	The time counts from when the execution could first start. An execution that exceeds the limit ends as TIMEOUT.

@@ -67,6 +67,14 @@ struct DefinitionWarnings {
     ].map { ($0, $1 != nil && job.steps.isEmpty, "the job has no steps") } + [
       ("stopOnError", job.stopOnError != nil && !job.runsCommands, "the job has no command"),
       (
+        "exactIntegers", job.exactIntegers != nil && !job.runsJavaScript,
+        "the handler is not a JavaScript or TypeScript function of a module"
+      ),
+      (
+        "maxOverrun", job.timeouts?.maxOverrun != nil && job.handler.isEmpty,
+        "the job has no handler"
+      ),
+      (
         "sshHosts", job.sshHosts != nil && !job.isCommand && job.steps.isEmpty,
         "only commands run on SSH hosts"
       ),

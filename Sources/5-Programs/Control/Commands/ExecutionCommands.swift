@@ -37,7 +37,7 @@ enum ExecutionText {
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
     if execution.awaitingReboot, !execution.cancelling { return execution.rebootText }
-    if !execution.stopError.isEmpty { return "the launcher cannot stop the command" }
+    if !execution.stopError.isEmpty { return "cannot be stopped: \(execution.stopError)" }
     if execution.workerLostTime != nil { return "the worker stopped responding" }
     if execution.cancelling { return "being cancelled" }
     if !execution.reportError.isEmpty { return "report not accepted: \(execution.reportError)" }

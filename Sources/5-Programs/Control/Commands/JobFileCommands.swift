@@ -137,6 +137,8 @@ struct JobApply: ClusterCommand {
       jobs, such as 5 or 50%.
       """, valueName: "limit"))
   var maxPrune: PruneLimit?
+  @Flag(help: "Let --prune delete a job whose waiting executions need an application's handler.")
+  var orphan = false
   @Option(
     help: ArgumentHelp("Record this commit in the history of each changed job.", valueName: "hash"))
   var commit = ""
@@ -146,6 +148,7 @@ struct JobApply: ClusterCommand {
   @OptionGroup var confirmation: Confirmation
 
   func validate() throws {
+    if orphan, !prune { throw ValidationError("--orphan requires --prune") }
     if maxPrune != nil, !prune { throw ValidationError("--max-prune requires --prune") }
     if prune, owner.isEmpty {
       throw ValidationError("--prune requires --owner, which selects the jobs that may be deleted")
@@ -177,7 +180,8 @@ struct JobApply: ClusterCommand {
     stored.jobs = stored.jobs.filter { owner.isEmpty || $1.owner != owner || !$1.isDeleted }
     let plans = try wanted.map { try JobPlan($0, in: stored) }
     let surplus = stored.surplus(of: owner, besides: Set(names))
-    let template = ApplyJobsRequest(prune: prune, owner: owner, commit: commit, compareOnly: check)
+    let template = ApplyJobsRequest(
+      prune: prune, owner: owner, commit: commit, compareOnly: check, orphan: orphan)
     var whole = JobSetApplier(plans: plans, template: template, cluster: cluster)
     var stepwise = JobApplier(plans: plans, owner: owner, cluster: cluster)
     let isWhole = try await whole.check(surplus: surplus)
@@ -261,7 +265,8 @@ struct JobApply: ClusterCommand {
       'clusterctl consumer update \($0.name) --job JOB'
       """
     }
-    if job.counts.contains(where: { $0.name == "WAITING" && $0.count > 0 }) {
+    let isWaiting = job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
+    if isWaiting, !job.hasWarning(.workOrphaned) {
       warnings.append(
         """
         job \(job.name) has waiting executions, which may still run after it is deleted: \

@@ -32,6 +32,7 @@ struct JobUpgrade: ClusterCommand {
     "includeParts": "only the event of a whole multi-host run starts the job",
     "sshHosts": "all hosts, or a selector that only excludes, includes the SSH hosts",
     "interruptionUsesRetry": "an interrupted launcher is repeated without using a retry",
+    "exactIntegers": "the function receives integers beyond 2^53 as bigints",
     "spread": "it stays on the run's host, unless its job chooses its own workers",
     "shareWorkspace": "a sub-flow has its own workspace",
     "retryScope": "retries apply to a sub-flow as a whole",

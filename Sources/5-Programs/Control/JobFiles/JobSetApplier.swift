@@ -101,7 +101,10 @@ struct JobSetApplier {
   {
     do {
       return try await cluster.write(Methods.JobService.applyJobs, request)
-    } catch let problem as Problem {
+    } catch var problem as Problem {
+      if problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
+        problem.hint = "cancel them, or add --orphan if a worker keeps their handler until they end"
+      }
       // The cluster frees an old name only if the request also has the renamed job, changed or not.
       if let renamed = plans.first(where: { $0.job.name == problem.renamedTo }) {
         var both = request

@@ -109,6 +109,7 @@ class Warning(_Message):
     TEAM_SYNC_FAILED: _b.int
     STOP_UNDONE: _b.int
     MEMBER_MOVED: _b.int
+    WORK_ORPHANED: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -168,6 +169,7 @@ class Timeouts(_Message):
     finish_within: _duration.Duration
     kill_grace: _duration.Duration
     without_contact: _duration.Duration
+    max_overrun: _duration.Duration
     def __init__(_self, *,
         attempt: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         total: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
@@ -176,6 +178,7 @@ class Timeouts(_Message):
         finish_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         kill_grace: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         without_contact: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        max_overrun: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class Concurrency(_Message):
     limit: _b.int
@@ -2945,6 +2948,7 @@ class Lease(_Message):
     max_result_bytes: _b.int
     started_by: _b.str
     started_by_name: _b.str
+    max_overrun: _duration.Duration
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2993,6 +2997,7 @@ class Lease(_Message):
         max_result_bytes: _b.int | None = ...,
         started_by: _b.str | None = ...,
         started_by_name: _b.str | None = ...,
+        max_overrun: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -5367,6 +5372,7 @@ class Job(_Message):
     ssh_hosts: _b.bool
     expect_reboot: _b.bool
     interruption_uses_retry: _b.bool
+    exact_integers: _b.bool
     event: _b.str
     filter: _b.str
     coalesce: _b.bool
@@ -5456,6 +5462,7 @@ class Job(_Message):
         ssh_hosts: _b.bool | None = ...,
         expect_reboot: _b.bool | None = ...,
         interruption_uses_retry: _b.bool | None = ...,
+        exact_integers: _b.bool | None = ...,
         event: _b.str | None = ...,
         filter: _b.str | None = ...,
         coalesce: _b.bool | None = ...,
@@ -5888,6 +5895,7 @@ class ApplyJobsRequest(_Message):
     commit: _b.str
     compare_only: _b.bool
     expected_versions: _containers.RepeatedScalarFieldContainer[_b.int]
+    orphan: _b.bool
     def __init__(_self, *,
         jobs: _t.Iterable[_api.Job | _b.dict[_b.str, _t.Any]] | None = ...,
         prune: _b.bool | None = ...,
@@ -5900,6 +5908,7 @@ class ApplyJobsRequest(_Message):
         commit: _b.str | None = ...,
         compare_only: _b.bool | None = ...,
         expected_versions: _t.Iterable[_b.int] | None = ...,
+        orphan: _b.bool | None = ...,
     ) -> None: ...
 class ApplyJobsResponse(_Message):
     class Item(_Message):

@@ -70,6 +70,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "ssh_hosts": "bool | None",
     "expect_reboot": "bool | None",
     "interruption_uses_retry": "bool | None",
+    "exact_integers": "bool | None",
     "event": "str | None",
     "filter": "str | None",
     "coalesce": "bool | None",
@@ -186,6 +187,7 @@ TimeoutsFields = _t.TypedDict("TimeoutsFields", {
     "finish_within": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
     "kill_grace": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
     "without_contact": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
+    "max_overrun": "_duration.Duration | float | _datetime.timedelta | dict[str, int] | None",
 }, total=False)
 ConcurrencyFields = _t.TypedDict("ConcurrencyFields", {
     "limit": "int | None",

@@ -37,6 +37,9 @@ extension FieldTable<Job> {
     row(
       "timeouts.kill_grace", \.timeouts.orEmpty.killGrace, "killGrace",
       .durationOrZero(max: AttemptCheck.maxGrace), check: durationCheck(max: AttemptCheck.maxGrace)),
+    row(
+      "timeouts.max_overrun", \.timeouts.orEmpty.maxOverrun, "maxOverrun",
+      .durationOrZero(max: maxDuration), since: .v12, check: durationCheck(max: maxDuration)),
   ]
 
   private static let logs: [JobField] = [

@@ -11,6 +11,7 @@ extension FieldTable<Job> {
     row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag), since: .v12),
     row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag), since: .v12),
     row("ssh_hosts", \.sshHosts, "sshHosts", .optional(.flag), since: .v12),
+    row("exact_integers", \.exactIntegers, "exactIntegers", .optional(.flag), since: .v12),
     row(
       "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag),
       since: .v12),
@@ -101,7 +102,7 @@ extension StateMachine {
     return request
   }
 
-  private func currentMessage(of slot: Int32) -> Job {
+  func currentMessage(of slot: Int32) -> Job {
     jobs[version: jobs[job: slot].current].definition.message
   }
 

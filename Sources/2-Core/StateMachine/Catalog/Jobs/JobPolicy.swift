@@ -17,6 +17,8 @@ public struct JobPolicy: Hashable, Sendable {
   /// added the import record.
   var isImported = false
   var isWatched = false
+  /// Whether an application has declared the job and its handler through a library.
+  var isSetByCode = false
   var orderGroup = ""
   var usesLauncher = false
   var hasStepLaunchers = false
@@ -39,6 +41,7 @@ public struct JobPolicy: Hashable, Sendable {
     masking = job.masking
     isImported = !job.importRecord.isEmpty
     isWatched = job.watched
+    isSetByCode = !job.handler.isEmpty && job.labels.contains { $0.key == "set-by-code" }
     orderGroup = job.orderGroup
     usesLauncher = !job.launcher.isEmpty
     hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }

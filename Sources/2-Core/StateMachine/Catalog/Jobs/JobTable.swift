@@ -110,6 +110,12 @@ struct JobTable: Sendable {
       for slot in versions.indices { versions[slot].ready = nil }
     }
   }
+  /// Whether the rule `libraryDeploys` holds.
+  var followsLibraries = false {
+    didSet {
+      if followsLibraries != oldValue { for job in order { updateReady(job, isRenamed: true) } }
+    }
+  }
 
   init() {}
 
@@ -288,13 +294,18 @@ struct JobTable: Sendable {
 
   // MARK: Ready executions
 
-  /// Returns the version that waiting executions of `version` start with. For a module's job, that
-  /// is the newest version.
+  /// Returns the version that waiting executions of `version` start with. For a job of a module or
+  /// a library, that is the newest version, because a deploy replaces the code that ran the others.
   func startingVersion(of version: Int32) -> Int32 {
     let job = Int(versions[Int(version)].job)
-    guard jobs[job].module != .none, jobs[job].current != version else { return version }
-    // The old version is kept if the newest one has steps, because no worker could run that.
     let current = jobs[job].current
+    guard current != version else { return version }
+    guard jobs[job].module != .none else {
+      return followsLibraries && current >= 0
+        && versions[Int(current)].definition.policy.isSetByCode
+        && !versions[Int(version)].definition.handler.isEmpty ? current : version
+    }
+    // The old version is kept if the newest one has steps, because no worker could run that.
     return current < 0 || versions[Int(current)].definition.steps.isEmpty ? current : version
   }
 

@@ -39,8 +39,15 @@ extension StateMachine {
     }
     try checkFormerNames(in: request, for: command.principal)
     let pruned = prunedJobs(request)
-    for slot in pruned where jobs[job: slot].live > 0 && !isWhole {
-      throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
+    let hasEdition = plans.contains { $0.message.edition != nil }
+    for slot in pruned where jobs[job: slot].live > 0 {
+      // A comparison is only asked what differs.
+      let needsFlag =
+        orphans(of: slot) > 0 && (hasEdition || currentMessage(of: slot).edition != nil)
+        && !(request.validateOnly && request.compareOnly)
+      guard version.follows(.libraryDeploys) && request.orphan || isWhole && !needsFlag else {
+        throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: liveRuns(of: slot))
+      }
     }
     let schedules = pruned.reduce(0) { $0 + jobs[job: $1].schedules.count }
     let sets = plans.compactMap(\.scheduleSet)
@@ -83,6 +90,14 @@ extension StateMachine {
       output.onProgress?()
       var before = Rendering.job(self, slot)
       if let warning = broken[slot] { before.codedWarnings.append(warning) }
+      if case let count = orphans(of: slot), count > 0 {
+        let text = """
+          deleted job '\(before.name)' has \(count) waiting \(count == 1 ? "execution" : "executions"), \
+          which only a worker with the handler '\(before.handler)' can run: keep that handler until the \
+          work has ended, or restore the job
+          """
+        before.codedWarnings.append(Warning(.workOrphaned, about: before.name, message: text))
+      }
       response.items.append(
         ApplyJobsResponse.Item(
           job: before.name, change: .deleted, changedFields: [], before: before, after: nil))
@@ -106,6 +121,16 @@ extension StateMachine {
         throw .versionMismatch(.job, name: job.name, has: number, expected: expected)
       }
     }
+  }
+
+  /// Returns the number of waiting executions whose handler the cluster does not store, so that it may
+  /// disappear with the deploy that prunes their job.
+  private func orphans(of job: Int32) -> Int {
+    guard version.follows(.libraryDeploys), deletion(ofPruned: job) == .orphaning,
+      case let definition = jobs[version: jobs[job: job].current].definition,
+      !definition.handler.isEmpty, definition.bundle == .zero
+    else { return 0 }
+    return jobs[job: job].live - jobs[job: job].running
   }
 
   /// Lets the live executions of a pruned job finish, unless they all still wait for approval.

@@ -39,6 +39,7 @@ public struct Grant: Hashable, Sendable {
   /// The size limit of the attempt's log in bytes. Zero means the worker's own default.
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
+  var maxOverrun = TimeSpan.zero
   var collectsOutputs = false
   var isOutsideWorkspace = false
   var inheritedValues: [InheritedValues] = []

@@ -37,6 +37,7 @@ extension Rendering {
     lease.requeuedFrom = text(grant.requeuedFrom)
     lease.handlerPath = grant.module.isEmpty ? "" : grant.handler
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
+    if grant.maxOverrun > .zero { lease.maxOverrun = grant.maxOverrun }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
@@ -127,6 +128,9 @@ extension Lease {
     killGrace = job.timeouts?.killGrace ?? killGrace
     (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
     (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
+    if job.runsJavaScript, job.withEditionDefaults.exactIntegers == true {
+      launch.orEmpty.environment.append(Label("CARILLON_EXACT_INTEGERS", "1"))
+    }
     // Every worker and launcher passes the command on. A prefix on the first line keeps the line numbers.
     if job.hasShellLines, job.withEditionDefaults.stopOnError == true {
       launch?.command = "set -e; " + job.command

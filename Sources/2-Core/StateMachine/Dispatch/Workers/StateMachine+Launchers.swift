@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The failure of a launcher to stop an attempt, as last reported by a worker.
+/// The failure of a launcher or a library to stop an attempt, as last reported by a worker.
 struct StopFailure: Hashable, Sendable {
   /// The time of the first failure.
   var since: Instant
@@ -143,6 +143,7 @@ extension StateMachine {
     if before?.error.utf8.elementsEqual(error.utf8) != true {
       executions[slot].stopFailure = StopFailure(since: before?.since ?? time, error: error)
       if executions[slot].isCutOffByReboot { limitRebootWait(slot) }
+      if before == nil { beginOverrun(slot) }
       putLive(slot, &output)
       output.leaderEffects.append(.changed(execution: lease.execution))
       countFreedSlots(of: executions[slot].session)

@@ -131,6 +131,7 @@ extension StateMachine {
     }
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact
+    grant.maxOverrun = maxOverrun(of: slot)
     if grant.attempt > 1 {
       grant.uncounted = UInt16(clamping: grant.attempt - 1 - Int(executions[slot].used))
     }

@@ -96,8 +96,8 @@ extension StateMachine {
       if let crash {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
-        // Only a stream's command has a reliable `last_grant`, because the leader sets it.
-        let isGoodbye = version.follows(.unreceivedLeases) && command.item.session != .none
+        let isGoodbye =
+          version.follows(command.item.session == .none ? .unreceivedPolls : .unreceivedLeases)
         closeSession(
           at: index, reason: version.follows(.workerNotes) ? request.reason : "",
           lastGrant: isGoodbye && request.lastGrant > 0 ? request.lastGrant : .max, &output)

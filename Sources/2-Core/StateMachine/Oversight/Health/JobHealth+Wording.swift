@@ -98,6 +98,14 @@ extension JobHealth {
         'clusterctl execution abandon \(execution)'.
         """
       )
+    case .stopFailed where detail == "HANDLER":
+      return (
+        "\(run) has timed out\(onHost), but its handler is still running, so its retry has to wait",
+        """
+        If the work needs this long, raise the job's timeout. If the handler is hanging, restart its \
+        worker, or let the retry start beside it with 'clusterctl execution abandon \(execution)'.
+        """
+      )
     case .stopFailed:
       return (
         "\(run) may still be in progress, because its launcher\(onHost) cannot stop it",

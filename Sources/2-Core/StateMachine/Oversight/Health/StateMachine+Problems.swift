@@ -144,7 +144,8 @@ extension StateMachine {
         found.append(
           JobProblem(
             reason: .stopFailed, since: since, begins: since, grace: StateMachine.silenceGrace,
-            execution: live.id, step: step, host: host))
+            execution: live.id, detail: maxOverrun(of: slot) > .zero ? "HANDLER" : "", step: step,
+            host: host))
       } else if let since = silentSince {
         found.append(
           JobProblem(

@@ -3,12 +3,15 @@ import Units
 
 /// The attempt settings that few jobs use. A duration of zero means no limit.
 struct AttemptPolicy: Hashable, Sendable {
+  static let defaultOverrun = TimeSpan.hours(1)
+
   var multiplierPermille = Backoff.usualMultiplierPermille
   var lostLimit: UInt32 = 3
   var finalExitCodes: [Int32] = []
   var total = TimeSpan.zero
   var finishWithin = TimeSpan.zero
   var killGrace: TimeSpan?
+  var maxOverrun = AttemptPolicy.defaultOverrun
   var logs = LogPolicy()
 
   /// Returns nil if the job uses none of these settings.
@@ -25,6 +28,7 @@ struct AttemptPolicy: Hashable, Sendable {
     total = timeouts.total ?? total
     finishWithin = timeouts.finishWithin ?? finishWithin
     killGrace = timeouts.killGrace ?? killGrace
+    maxOverrun = timeouts.maxOverrun ?? maxOverrun
   }
 }
 

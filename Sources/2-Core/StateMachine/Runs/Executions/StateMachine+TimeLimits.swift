@@ -37,6 +37,29 @@ extension StateMachine {
     return totalEnd(of: slot).map { min(timeout, $0 - time) } ?? timeout
   }
 
+  /// Returns how long an attempt may continue after its worker has failed to stop a timed-out handler.
+  func maxOverrun(of slot: Int32) -> TimeSpan {
+    let used = executions[slot].version
+    guard version.follows(.overruns), !jobs[version: used].definition.handler.isEmpty,
+      !jobs[version: used].definition.policy.usesLauncher
+    else { return .zero }
+    return executions[slot].options.attempts?.timeouts?.maxOverrun
+      ?? jobs[version: used].definition.policy.attempts?.value.maxOverrun
+      ?? AttemptPolicy.defaultOverrun
+  }
+
+  /// Withdraws the timeout, because a retry would run beside the handler. The attempt is an ordinary one
+  /// again, so its report, a cancellation and the loss of its worker all have their usual effects.
+  mutating func beginOverrun(_ slot: Int32) {
+    let (live, limit) = (executions[slot], maxOverrun(of: slot))
+    guard limit > .zero,
+      live.cancelling == nil || live.cancelling == .timeout && live.cancelNote == nil
+    else { return }
+    executions[slot].cancelling = nil
+    executions[slot].deadline = time + limit
+    setEndTimer(slot)
+  }
+
   func totalEnd(of slot: Int32) -> Instant? {
     executions[slot].options.attempts.flatMap { Rendering.time($0.endBy) }
   }
@@ -76,7 +99,8 @@ extension StateMachine {
       if totalEnd(of: slot) != item.when {
         reportLate(executions[slot], &output)
       } else if executions[slot].phase == .running {
-        requestEnd(slot, .timeout, &output)
+        let isOverrunning = executions[slot].stopFailure != nil && maxOverrun(of: slot) > .zero
+        if !isOverrunning { requestEnd(slot, .timeout, &output) }
       } else {
         finish(slot, .timeout, reason: StateMachine.totalTimeoutReason, &output)
       }

@@ -23,6 +23,7 @@ extension StateMachine {
       ("timeouts.attempt", timeouts.attempt != nil),
       ("timeouts.progress", timeouts.progress != nil),
       ("timeouts.kill_grace", timeouts.killGrace != nil),
+      ("timeouts.max_overrun", timeouts.maxOverrun != nil),
       ("timeouts.without_contact", timeouts.withoutContact != nil),
       ("retry", request.retry.orEmpty != RetryPolicy()),
       ("concurrency_key", !request.concurrencyKey.isEmpty && !version.follows(.wholeRuns)),

@@ -70,6 +70,7 @@ extension StateMachine {
       "timeouts.start_within": duration(timeouts.startWithin),
       "timeouts.finish_within": duration(timeouts.finishWithin),
       "timeouts.kill_grace": duration(timeouts.killGrace),
+      "timeouts.max_overrun": duration(timeouts.maxOverrun),
       "timeouts.without_contact": duration(timeouts.withoutContact),
     ]
   }

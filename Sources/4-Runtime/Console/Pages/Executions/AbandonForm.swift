@@ -19,9 +19,8 @@ enum AbandonForm {
       return .callout(
         .warning,
         """
-        The launcher cannot stop this attempt: \(HTML.code(execution.stopError)). The worker keeps \
-        trying, and no other attempt starts meanwhile. If you know that the command has ended, \
-        abandon the attempt.
+        This attempt cannot be stopped: \(HTML.code(execution.stopError)). No other attempt starts \
+        until it ends. If you know that its work has ended or is hanging, abandon the attempt.
         """, actions: button(execution, context))
     }
     guard let since = execution.workerLostTime, !execution.awaitingReboot else { return "" }

@@ -49,7 +49,7 @@ extension Execution {
         ? .excerpt(DisplayName.message(waiting.detail)) : waiting.html(bytes: 160)
     }
     if awaitingReboot { return "Waiting for the host to reboot" }
-    if !stopError.isEmpty { return "Launcher cannot stop the command" }
+    if !stopError.isEmpty { return "Cannot be stopped: \(HTML.excerpt(stopError))" }
     if workerLostTime != nil { return "Worker is not responding" }
     if !reportError.isEmpty { return "Report not accepted: \(HTML.excerpt(reportError))" }
     if state == .running, let progress {

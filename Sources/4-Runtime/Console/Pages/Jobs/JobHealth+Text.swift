@@ -40,6 +40,8 @@ extension JobHealth {
     case .runsSkipped, .noRecentSuccess, .successMissing:
       "Check the job's schedule and recent executions, or run the job now."
     case .workerLost: "Restart the worker. If the host is permanently down, abandon the attempt."
+    case .stopFailed where detail == "HANDLER":
+      "Raise the job's timeout if the work needs this long, or restart the worker if it is hanging."
     case .stopFailed:
       "Fix the launcher, or make sure that the command has ended and abandon the attempt."
     case .noWorker where detail == "IMPORT", .stopped where detail == "IMPORT_DISABLED": nextStep

@@ -34,6 +34,8 @@ struct TeamSync: ClusterCommand {
       "Change nothing for a team that would lose more than this number or percentage of its jobs.",
       valueName: "limit"))
   var maxPrune: PruneLimit?
+  @Flag(help: "Also delete a job whose waiting executions need an application's handler.")
+  var orphan = false
   @Option(
     help: ArgumentHelp(
       "Record this commit with the result, and in the history of each changed job.",
@@ -127,7 +129,7 @@ struct TeamSync: ClusterCommand {
       "--file=\(folder)", "--owner=\(owner)", "--prune", "--yes",
     ])
     command.commit = commit
-    command.maxPrune = maxPrune
+    (command.maxPrune, command.orphan) = (maxPrune, orphan)
     command.dryRun = dryRun
     // A failed apply may have made some of its changes.
     stored = nil

@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[88] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[89] =
 {
   {
     "name",
@@ -1464,6 +1464,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[88] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "exact_integers",
+    101,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, exact_integers_presence_case),
+    offsetof(Carillon__V1__Job, exact_integers),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1486,6 +1498,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   5,   /* field[5] = enabled */
   37,   /* field[37] = environment */
   81,   /* field[81] = event */
+  88,   /* field[88] = exact_integers */
   79,   /* field[79] = expect_reboot */
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
@@ -1561,7 +1574,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
   { 72, 67 },
   { 80, 71 },
   { 99, 86 },
-  { 0, 88 }
+  { 0, 89 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1571,7 +1584,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  88,
+  89,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   4,  carillon__v1__job__number_ranges,
@@ -4480,7 +4493,7 @@ const ProtobufCMessageDescriptor carillon__v1__execute_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__execute_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_descriptors[12] =
 {
   {
     "jobs",
@@ -4614,12 +4627,25 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_jobs_request__field_de
     0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "orphan",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyJobsRequest, orphan),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_jobs_request__field_indices_by_name[] = {
   8,   /* field[8] = commit */
   9,   /* field[9] = compare_only */
   10,   /* field[10] = expected_versions */
   0,   /* field[0] = jobs */
+  11,   /* field[11] = orphan */
   4,   /* field[4] = outdated_schedules */
   2,   /* field[2] = owner */
   1,   /* field[1] = prune */
@@ -4632,7 +4658,7 @@ static const ProtobufCIntRange carillon__v1__apply_jobs_request__number_ranges[2
 {
   { 1, 0 },
   { 10, 5 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
 {
@@ -4642,7 +4668,7 @@ const ProtobufCMessageDescriptor carillon__v1__apply_jobs_request__descriptor =
   "Carillon__V1__ApplyJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyJobsRequest),
-  11,
+  12,
   carillon__v1__apply_jobs_request__field_descriptors,
   carillon__v1__apply_jobs_request__field_indices_by_name,
   2,  carillon__v1__apply_jobs_request__number_ranges,

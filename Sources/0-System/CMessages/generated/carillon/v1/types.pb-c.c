@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[56] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[57] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -341,11 +341,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "TEAM_SYNC_FAILED", "CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED", 105 },
   { "STOP_UNDONE", "CARILLON__V1__WARNING__CODE__STOP_UNDONE", 106 },
   { "MEMBER_MOVED", "CARILLON__V1__WARNING__CODE__MEMBER_MOVED", 110 },
+  { "WORK_ORPHANED", "CARILLON__V1__WARNING__CODE__WORK_ORPHANED", 111 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 56}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 57}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[56] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[57] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -403,6 +404,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "WORKERS_SILENT", 37 },
   { "WORKER_FAILED", 22 },
   { "WORKER_IDLE", 36 },
+  { "WORK_ORPHANED", 56 },
 };
 const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
 {
@@ -411,9 +413,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  56,
+  57,
   carillon__v1__warning__code__enum_values_by_number,
-  56,
+  57,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,
@@ -787,7 +789,7 @@ const ProtobufCMessageDescriptor carillon__v1__retry_policy__descriptor =
   (ProtobufCMessageInit) carillon__v1__retry_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[8] =
 {
   {
     "attempt",
@@ -873,11 +875,24 @@ static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "max_overrun",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Timeouts, max_overrun),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__timeouts__field_indices_by_name[] = {
   0,   /* field[0] = attempt */
   4,   /* field[4] = finish_within */
   5,   /* field[5] = kill_grace */
+  7,   /* field[7] = max_overrun */
   2,   /* field[2] = progress */
   3,   /* field[3] = start_within */
   1,   /* field[1] = total */
@@ -886,7 +901,7 @@ static const unsigned carillon__v1__timeouts__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__timeouts__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__timeouts__descriptor =
 {
@@ -896,7 +911,7 @@ const ProtobufCMessageDescriptor carillon__v1__timeouts__descriptor =
   "Carillon__V1__Timeouts",
   "carillon.v1",
   sizeof(Carillon__V1__Timeouts),
-  7,
+  8,
   carillon__v1__timeouts__field_descriptors,
   carillon__v1__timeouts__field_indices_by_name,
   1,  carillon__v1__timeouts__number_ranges,

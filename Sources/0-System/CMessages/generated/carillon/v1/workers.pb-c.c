@@ -1902,7 +1902,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[48] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[49] =
 {
   {
     "execution",
@@ -2480,6 +2480,18 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[48]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "max_overrun",
+    94,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, max_overrun),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -2509,6 +2521,7 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   27,   /* field[27] = logs */
   37,   /* field[37] = masking */
   8,   /* field[8] = max_attempts */
+  48,   /* field[48] = max_overrun */
   45,   /* field[45] = max_result_bytes */
   11,   /* field[11] = module */
   25,   /* field[25] = origin */
@@ -2538,7 +2551,7 @@ static const ProtobufCIntRange carillon__v1__lease__number_ranges[5 + 1] =
   { 60, 42 },
   { 70, 43 },
   { 90, 44 },
-  { 0, 48 }
+  { 0, 49 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2548,7 +2561,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  48,
+  49,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   5,  carillon__v1__lease__number_ranges,

@@ -107,7 +107,8 @@ typedef enum _Carillon__V1__Warning__Code {
   CARILLON__V1__WARNING__CODE__REBOOT_NOT_EXPECTED = 104,
   CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED = 105,
   CARILLON__V1__WARNING__CODE__STOP_UNDONE = 106,
-  CARILLON__V1__WARNING__CODE__MEMBER_MOVED = 110
+  CARILLON__V1__WARNING__CODE__MEMBER_MOVED = 110,
+  CARILLON__V1__WARNING__CODE__WORK_ORPHANED = 111
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
 } Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
@@ -292,10 +293,11 @@ struct  Carillon__V1__Timeouts
   Google__Protobuf__Duration *finish_within;
   Google__Protobuf__Duration *kill_grace;
   Google__Protobuf__Duration *without_contact;
+  Google__Protobuf__Duration *max_overrun;
 };
 #define CARILLON__V1__TIMEOUTS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__timeouts__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 struct  Carillon__V1__Concurrency
