@@ -14,6 +14,7 @@ from pathlib import Path
 # PYTHONPATH would also reach the worker.
 sys.path.append(str(Path(__file__).resolve().parents[1] / "InteropTests"))
 
+from applications import run_handlers
 from cases import CASES, Case
 from nodes import BIN, ROOT, ClusterError, Terminated, interrupt_on_signals
 from stage import Stage, Worker
@@ -33,7 +34,7 @@ def library_commands(programs: Path) -> dict[str, list[str]]:
 def parse_arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="tools/conformance",
-        usage="%(prog)s [OPTION...] (-- COMMAND... | --library NAME...)",
+        usage="%(prog)s [OPTION...] (-- COMMAND... | --library NAME... | --handlers)",
         description=__doc__,
         epilog="cases:\n" + "\n".join(f"  {name:17}{one.__doc__}" for name, one in CASES.items()),
         formatter_class=argparse.RawDescriptionHelpFormatter,
@@ -46,6 +47,11 @@ def parse_arguments() -> argparse.Namespace:
         default=[],
         choices=library_commands(BIN),
         help="test our own workers",
+    )
+    add(
+        "--handlers",
+        action="store_true",
+        help="instead, compare the same handlers in a module, in our libraries and in Django",
     )
     add(
         "--case",
@@ -64,7 +70,7 @@ def parse_arguments() -> argparse.Namespace:
     )
     add("--keep", type=Path, metavar="DIR", help="keep all logs and data in this new directory")
     options = parser.parse_args()
-    if not options.command and not options.library:
+    if not (options.command or options.library or options.handlers):
         parser.error("give the command that starts your worker, such as: -- ./my-worker")
     options.bin = options.bin.resolve()
     for program in "clusterd", "clusterctl":
@@ -119,16 +125,20 @@ def main() -> int:
     try:
         if options.keep:
             options.keep.mkdir(parents=True)
-        with Stage(options.bin, options.keep) as stage:
-            stage.prepare()
-            workers = [Worker(stage, name, command) for name, command in commands.items()]
-            failed = sum(run_case(name, stage, workers) for name in options.case)
+        if options.handlers:
+            passed, failed = run_handlers(options.bin, options.keep)
+        else:
+            with Stage(options.bin, options.keep) as stage:
+                stage.prepare()
+                workers = [Worker(stage, name, command) for name, command in commands.items()]
+                failed = sum(run_case(name, stage, workers) for name in options.case)
+            passed = len(options.case) * len(workers) - failed
     except (ClusterError, OSError) as error:
         print(f"tools/conformance: {error}", file=sys.stderr)
         return 2
     except Terminated as ending:
         return ending.status
-    print(f"{len(options.case) * len(workers) - failed} passed, {failed} failed")
+    print(f"{passed} passed, {failed} failed")
     return 1 if failed else 0
 
 

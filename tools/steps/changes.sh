@@ -26,7 +26,7 @@ watched_paths=(
   'handlers: 'Sources/5-Programs/Control/Commands/Inventory
   'launchers: '{cluster/launchers,Sources/4-Runtime/Worker/Launchers,Tests/InteropTests/launchers}
   'bucket: '{Sources/3-IO/Curl,Sources/{2-Core/StateMachine/Runs,4-Runtime/Services}/LogArchive,Tests/InteropTests/bucket}
-  'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker}}
+  'conformance: '{proto/{python,node},Sources/4-Runtime/{Carillon,Worker},Sources/3-IO/Functions}
   'conformance: '{Tests/{ConformanceTests,4-Runtime/ScriptedWorker},tools/conformance}
   'teams: '{Sources/2-Core/StateMachine/Oversight/{Access,Teams},cluster/examples/git-sync,Tests/InteropTests/teams}
   'notices: '{Sources/3-IO/Notifications,Tests/InteropTests/notices}

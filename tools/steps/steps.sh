@@ -75,7 +75,7 @@ step_setup() {
   ! is_selected hosts || ! is_root || flags+=(--emulator)
   ! is_selected languages || flags+=(--languages)
   # The kits from release 0.5.0 on have a Django application.
-  ! { is_selected django || [[ " ${selected[*]}" == *' kit-'* ]]; } || flags+=(--django)
+  ! { is_selected django || is_selected conformance || [[ " ${selected[*]}" == *' kit-'* ]]; } || flags+=(--django)
   ! is_selected node || flags+=(--node)
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
@@ -219,8 +219,11 @@ step_node() {
 describe django slow clients "the guide's Django application on PostgreSQL: a database restart, a deploy, a killed leader"
 step_django() { python_tests django-tasks; }
 
-describe conformance slow clients "the Python, Node.js and Swift workers: rejected reports, lost leases, a killed leader"
-step_conformance() { tests tools/conformance --bin $bin --library python node swift; }
+describe conformance slow clients "the Python, Node.js and Swift workers under faults; one table of handlers in modules, libraries and Django"
+step_conformance() {
+  tests tools/conformance --bin $bin --library python node swift
+  tests tools/conformance --bin $bin --handlers
+}
 
 describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
 step_rest() { python_tests_in_turns 3 rest; }

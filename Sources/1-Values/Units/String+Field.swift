@@ -18,4 +18,9 @@ extension String {
     while end.samePosition(in: unicodeScalars) == nil { end = utf8.index(before: end) }
     return String(unicodeScalars[..<end])
   }
+
+  /// The first line that is not empty, which stands for an error with a stack trace in lists.
+  public var firstLine: String {
+    String(decoding: utf8.drop { $0 == 10 }.prefix { $0 != 10 }, as: UTF8.self)
+  }
 }

@@ -23,14 +23,15 @@ public enum Launcher {
     return (name, asset(name))
   }
 
-  private static let pythonModules = ["launch", "handler", "json", "reuse"].map {
+  private static let pythonModules = ["launch", "handler", "json", "reuse", "unawaited"].map {
     "carillon_\($0).py"
   }
 
   /// The files that `call` needs, by name.
   static var callingFiles: [String: Bytes] {
     let names =
-      pythonModules + ["launch.py", "launch.mjs", "context.mjs", "compile.mjs", "reuse.mjs"]
+      pythonModules + ["launch.py"]
+      + ["launch", "context", "compile", "reuse", "unawaited"].map { "\($0).mjs" }
     return Dictionary(uniqueKeysWithValues: names.map { ($0, Bytes(asset($0).utf8)) })
   }
 

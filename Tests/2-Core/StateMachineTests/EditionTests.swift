@@ -156,7 +156,9 @@ import Units
         step.undoesNothing = step.isCleanup && (job.edition != nil || pick(true, false))
         job.steps.append(step)
       }
-      if job.steps.isEmpty { job.command = pick("x", "x\ny") }
+      if job.steps.isEmpty { job.command = pick("x", "x\ny", "") }
+      if job.steps.isEmpty, !job.isCommand { job.handler = pick("a.ts", "a.js#f", "a.py#f") }
+      (job.module, job.exactIntegers) = (pick("", "m"), flag())
       (job.sshHosts, job.interruptionUsesRetry, job.launcher) = (flag(), flag(), pick("", "http"))
       job.placement = pick(nil, Placement(required: "a = b"), Placement(required: "a != b"))
       (job.target, job.retry) = (
@@ -184,6 +186,7 @@ import Units
     }
     if job.target == nil, job.placement?.required != "a != b" { job.sshHosts = nil }
     if job.launcher.isEmpty { job.interruptionUsesRetry = nil }
+    if job.module.isEmpty || !["a.ts", "a.js#f"].contains(job.handler) { job.exactIntegers = nil }
     if !job.steps.contains(where: { $0.when == .failure }) { job.cleanupScope = .unspecified }
     if job.steps.isEmpty {
       (job.mayMove, job.inheritValues, job.strictOutputs, job.repeatOnChange) = (nil, nil, nil, nil)

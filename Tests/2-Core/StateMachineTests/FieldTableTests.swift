@@ -38,7 +38,7 @@ import Units
     full.retry?.multiplierPermille = 1
     full.retry?.lostLimit = 1
     full.retry?.finalExitCodes = [1]
-    for duration in [\Timeouts.total, \.progress, \.finishWithin, \.killGrace] {
+    for duration in [\Timeouts.total, \.progress, \.finishWithin, \.killGrace, \.maxOverrun] {
       full.timeouts?[keyPath: duration] = .zero
     }
     full.logs = .init(limitBytes: 1, overflow: .fail)
@@ -58,6 +58,7 @@ import Units
     (full.edition, full.stopOnError, full.mayMove, full.inheritValues) = (2027, true, true, true)
     (full.strictOutputs, full.repeatOnChange, full.cleanupScope) = (true, true, .run)
     (full.sshHosts, full.expectReboot, full.interruptionUsesRetry) = (true, true, true)
+    full.exactIntegers = true
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
     (full.event, full.filter, full.coalesce, full.reenter, full.includeParts) = (

@@ -29,6 +29,11 @@ import Units
     #expect(isShown)
   }
 
+  /// In this seed, a busy follower falls behind and needs a snapshot, while the other one has the faults.
+  @Test func steadyRunCrashesOnlyItsOneFollower() {
+    #expect(Simulation(seed: 1_863).run().violation == nil)
+  }
+
   @Test func runsReachTheNewestMachineVersion() {
     var options = SimulatorOptions()
     options.duration = .seconds(1)

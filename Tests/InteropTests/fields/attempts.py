@@ -24,6 +24,7 @@ TIMEOUTS = {
     **shown_by("leaseHasTheTimeoutsAndTheLastError", "attempt progress kill_grace without_contact"),
     **shown_by("waitingExecutionEndsAtItsLimit", "total start_within"),
     **shown_by("lateExecutionIsReportedOnceAndGoesOn", "finish_within"),
+    "max_overrun": Tested("StateMachineTests/OverrunTests.swift:waitEndsAtItsBound"),
 }
 SHARED = under("retry", RETRY) | under("timeouts", TIMEOUTS)
 JOB_ATTEMPTS = SHARED | shown_by(

@@ -180,6 +180,7 @@ JOB = {
     "workspace": Tested(ETL),
     "edition": EDITION,
     "stop_on_error": EDITION,
+    "exact_integers": Tested("handlers/test_functions.py:test_edition_2027_has_exact_integers"),
     "expect_reboot": Tested(REBOOT),
     "watched": Tested("StateMachineTests/WatchedJobTests.swift:clusterStartsAWatchedJobByNoRoute"),
     "ssh_hosts": Tested(ADDED + "Omissions.swift:exclusionOfAJobOnOneHostFollowsTheKey"),
@@ -252,6 +253,10 @@ method(
         ),
         "expected_versions": Tested(
             "StateMachineTests/LostUpdateTests.swift:setOfJobsIsAppliedOnlyAtItsExpectedVersions"
+        ),
+        "orphan": Tested(
+            "StateMachineTests/LibraryDeployTests.swift:"
+            "pruneThatOrphansWorkWarnsAndNeedsAFlagInAnEdition"
         ),
         "prune": Acts(True, then=jobs),
         "owner": Acts(given={"prune": True}, then=jobs),

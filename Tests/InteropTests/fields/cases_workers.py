@@ -223,6 +223,7 @@ REPORTS = [
     ("ExtendLease", "extend", "extend", EXTEND, lambda w: w.lease | {"by": "9000s"}),
     ("ReportProgress", "progress", "progress", PROGRESS, lambda w: dict(w.lease)),
 ]
+UNRECEIVED = "StateMachineTests/LongJobTests.swift:goodbyeReturnsOnlyTheLeasesThatNeverArrived"
 OWN_SESSION = {"session": Acts(), "last_grant": Repeats(1)}
 
 
@@ -294,7 +295,7 @@ CRASH = {
 method(
     "CloseSession",
     lambda w: w.lease and {"session": w.session},
-    CLOSE | CRASH | OWN_SESSION,
+    CLOSE | CRASH | OWN_SESSION | {"last_grant": Tested(UNRECEIVED)},
     then=shown,
 )
 method(

@@ -52,6 +52,17 @@ class ContextTests(Case):
             end = attempt("a.mjs", "export const go = (c) => typeof c.payload[0]", values, 1)
             self.assertEqual((end["result"], "2^53" in end["log"]), ("number", warns))
 
+    def test_edition_2027_has_exact_integers(self):
+        for keys, top, kind in [
+            ({"edition": 2027}, "", "bigint"),
+            ({"exactIntegers": True}, "", "bigint"),
+            ({"edition": 2027, "exactIntegers": False}, "", "number"),
+            ({"edition": 2027}, "export const exactIntegers = false", "number"),
+        ]:
+            files = {"a.mjs": f"{top}\nexport default (c) => [typeof c.payload, c.payload]"}
+            result = self.result("a.mjs", files, "--payload", 2**60 + 1, **keys)
+            self.assertEqual((result[0], result[1] == 2**60 + 1), (kind, kind == "bigint"), keys)
+
     def test_python(self):
         source = """
             async def go(c):

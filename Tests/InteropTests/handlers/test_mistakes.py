@@ -35,14 +35,9 @@ MISTAKES = [
     ("a.mjs", "export default { run() {} }", {}, "a.mjs:1", '"a.mjs#run"', "accepts"),
     ("a.py#f", "class A:\n  def f(c): pass", {}, "a.py:1", "function 'f' not found", "refuses"),
     ("a.py#f", "import os\nfrom b import x\ndef f(c): pass", {"b.py": "y = 1"}, "a.py:2", "'x'", "warns"),
-    ("a.mjs", 'export default () => [new Date("x")]', {}, "a.mjs:1", "/0 is an invalid date", None),
-    ("a.mjs", "1;\nexport default () => ({ a: [1n] })", {}, "a.mjs:2", "/a/0 is a bigint", None),
-    ("a.mjs", "export default () => ({ a: 0 / 0 })", {}, "a.mjs:1", "/a is NaN", None),
-    ("a.mjs", "export default () => new Map([[1, 2]])", {}, "a.mjs:1", "Map", None),
     ("a.mjs", "export default () => { const a = {}; return a.a = a }", {}, "a.mjs:1", "circular", None),
     ("a.mjs", "export default function* () { yield 1 }", {}, "a.mjs:1", "Generator", None),
     ("a.py#f", "import os\ndef f(c): return {1}", {}, "a.py:2", "not JSON serializable", None),
-    ("a.py#f", "def f(c): return float('nan')", {}, "a.py:1", "not JSON serializable", None),
     ("a.mjs", 'export default () => { Promise.reject(Error("lost")) }', {}, "lost", "", None),
     ("a.mjs", 'export default (c) => c.emit("a b")', {}, "invalid event name 'a b'", "", None),
     ("a.py#f", "def f(c): c.emit('a', {1})", {}, "the payload of a is not JSON serializable", "", None),
@@ -71,7 +66,10 @@ class MistakeTests(NodeCase):
 
     def test_a_result_that_is_not_json_is_not_retried(self):
         jobs = {"py": "a.py#f", "js": "a.mjs"}
-        files = {"a.py": "def f(c): return {1}", "a.mjs": "export default () => 1n"}
+        files = {
+            "a.py": "def f(c): return {1}",
+            "a.mjs": "export default () => { const a = []; a.push(a); return a }",
+        }
         files["module.json"] = manifest(jobs, retries=3)
         self.ctl("module", "apply", write(self.folder / "m", files))
         self.worker("w", "--worker-path", PATH)

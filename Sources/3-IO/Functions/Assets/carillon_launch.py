@@ -78,6 +78,32 @@ class ReservedModules:
         return spec
 
 
+class WorkModules:
+    """Has carillon_unawaited.py watch the modules that start work, once the function imports them."""
+
+    NAMES = "threading", "subprocess", "concurrent.futures._base"
+
+    @classmethod
+    def watch(cls) -> None:
+        sys.meta_path.insert(0, cls)
+        for name in filter(sys.modules.__contains__, cls.NAMES):
+            __import__("carillon_unawaited").watch(sys.modules[name])
+
+    @classmethod
+    def find_spec(cls, name: str, path: Any = None, target: object = None) -> Any:
+        spec: Any = name in cls.NAMES and PathFinder.find_spec(name, path or ReservedModules.PATH)
+        if not spec:
+            return None
+        execute = spec.loader.exec_module
+
+        def execute_and_watch(module: ModuleType) -> None:
+            execute(module)
+            __import__("carillon_unawaited").watch(module)
+
+        spec.loader.exec_module = execute_and_watch
+        return spec
+
+
 def use_byte_code(path: str) -> None:
     """Makes imports use the output of precompile.py, unless the job has chosen another Python."""
     with open(path, "rb") as file:
@@ -222,7 +248,21 @@ def is_awaitable(value: Any) -> bool:
     return inspect.isawaitable(value)
 
 
-def wait(awaitable: Any, context: Context) -> Any:
+def pauses_for_work(context: Context, seconds: float) -> Any:
+    """Yields how long to sleep for the function's unawaited work. Its wait must not cause a timeout."""
+    work = sys.modules.get("carillon_unawaited")
+    if not (work and seconds):
+        return ()
+    if work.has_work() and context.deadline:
+        seconds = min(seconds, context.deadline.timestamp() - work.time.time() - 1)
+    return work.pauses(seconds, lambda: context._is_stopped or has_signal(context))
+
+
+def has_signal(context: Context) -> bool:
+    return "signal" in vars(context) and context.signal.is_set()
+
+
+def wait(awaitable: Any, context: Context, seconds: float) -> Any:
     """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
     import asyncio
 
@@ -234,7 +274,12 @@ def wait(awaitable: Any, context: Context) -> Any:
             task.cancel()
 
         asyncio.get_running_loop().add_signal_handler(_signal.SIGTERM, cancel)
-        return await task
+        if seconds:
+            __import__("carillon_unawaited").watch_tasks(asyncio)
+        value = await task
+        for pause in pauses_for_work(context, seconds):
+            await asyncio.sleep(pause)
+        return value
 
     return asyncio.run(main())
 
@@ -256,7 +301,11 @@ def run(root: str, file: str, name: str) -> None:
         os.set_inheritable(descriptor, False)
     # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
     _report({"unfinished": f"{file}:1: importing the file did not finish"})
-    function = find(load(root, file), file, name)
+    module = load(root, file)
+    function = find(module, file, name)
+    seconds = getattr(module, "MAX_UNAWAITED_SECONDS", 10)
+    if not (isinstance(seconds, (int, float)) and seconds >= 0):
+        raise SourceError(f"{file}:1: MAX_UNAWAITED_SECONDS must be 0 or more, not {seconds!r}")
     location = location_of(function, file)
     types = check_signature(function, f"{location}: '{name}'")
     if reused_directories:
@@ -272,7 +321,7 @@ def run(root: str, file: str, name: str) -> None:
     _report({"unfinished": f"{location}: the function did not return"})
     if types:
         context._convert(*types)
-    call(function, context, location)
+    call(function, context, location, seconds)
 
 
 def preload(function: Any) -> None:
@@ -280,32 +329,51 @@ def preload(function: Any) -> None:
     import inspect
 
     __import__("carillon_json")
+    __import__("carillon_unawaited")
     __import__("carillon_handler")._finish_dataclasses()
     if any(map(inspect.iscoroutinefunction, (function, inspect.unwrap(function)))):
         __import__("asyncio")
 
 
-def call(function: Any, context: Context, location: str) -> None:
+def call(function: Any, context: Context, location: str, seconds: float) -> None:
+    if seconds:
+        WorkModules.watch()
     try:
         value = function(context)
         if is_awaitable(value):
-            value = wait(value, context)
+            value = wait(value, context, seconds)
+        for pause in pauses_for_work(context, seconds):
+            __import__("time").sleep(pause)
     except SystemExit as exit:
         if isinstance(exit.code, str):
             raise
         text = f"the process exited with code {exit.code or 0} before the function returned"
         raise SourceError(f"{location}: {text}") from None
-    if context._is_stopped or ("signal" in vars(context) and context.signal.is_set()):
+    if context._is_stopped or has_signal(context):
         # An interrupted function has no valid result, whoever sent the signal.
         raise SourceError("the attempt was stopped")
     try:
-        result = b"" if value is None else _dumps(value)
+        result = encode_result(value)
     except Exception as error:
         # The function has done its work, which a retry would repeat.
         _report({"final": True})
         raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
+
+
+def encode_result(value: Any) -> bytes:
+    """Leaves only the rare results to the libraries' encoder, whose import is slow."""
+    try:
+        result = b"" if value is None else _dumps(value)
+        if result.count(b"[") + result.count(b"{") <= 64:
+            return result
+    except ValueError:
+        pass
+    result, warning = __import__("carillon_json").dumps_result(value)
+    if warning:
+        print(warning, file=sys.stderr, flush=True)
+    return result
 
 
 def describe(error: BaseException, root: str, file: str) -> str:
@@ -337,7 +405,7 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
         # The function may have used up its file descriptors.
         return str(error) or repr(error), f"{error!r}\n"
     trace = error.__traceback__
-    while trace and trace.tb_frame.f_globals is globals():
+    while trace and trace.tb_frame.f_globals.get("__name__") in (__name__, "carillon_unawaited"):
         trace = trace.tb_next
     details = "".join(traceback.format_exception(type(error), error, trace))
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details

@@ -1,11 +1,12 @@
 // The argument of a JavaScript or TypeScript handler, built on the protocol that all handlers use.
 // carillon-handler.d.ts describes it.
 import fs from "node:fs";
-import { format } from "node:util";
+import { format, types } from "node:util";
 
 const { env } = process;
 const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const MAX_DEPTH = 64;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
 
@@ -43,19 +44,41 @@ export function report(line) {
   write(4, `${toJSON(line, "a report")}\n`);
 }
 
-/** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
-export function toJSON(value, what) {
-  const paths = new Map();
-  const text = JSON.stringify(value, function (key, item) {
-    if (integers.areExact && typeof item === "bigint") return MARK + item;
+/** Like JSON.stringify, but passes each value that it would drop or turn into `null` or `{}` to `onLoss`. */
+function encode(value, hasBigints, onLoss) {
+  const [paths, depths] = [new Map(), new Map()];
+  const text = JSON.stringify(value, function (key, given) {
+    const item = types.isBoxedPrimitive(given) ? given.valueOf() : given;
+    if (hasBigints && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
-    if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
-    if (typeof item === "object") paths.set(item, path);
+    if (kind) onLoss(`${path || "it"} is ${kind}`, item);
+    if (typeof item === "object" && item !== null) {
+      paths.set(item, path);
+      depths.set(item, (depths.get(this) ?? 0) + 1);
+      if (depths.get(item) > MAX_DEPTH) onLoss(`${path} is nested more than ${MAX_DEPTH} levels deep`);
+    }
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+  return hasBigints ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+}
+
+function toJSON(value, what) {
+  return encode(value, integers.areExact, (problem) => {
+    throw new TypeError(`${what} is not JSON serializable: ${problem}`);
+  });
+}
+
+/** The function has done its work, so a result that JSON would distort is omitted instead of rejected. */
+export function resultToJSON(value) {
+  if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
+  let loss;
+  const text = encode(value, true, (problem, item) => {
+    if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
+  });
+  if (!loss) return text;
+  write(2, `warning: the result is not stored, because ${loss}\n`);
 }
 
 function unfitKind(item) {

@@ -10,7 +10,8 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
-import { integers, makeContext, report, toJSON, write } from "./context.mjs";
+import { integers, makeContext, report, resultToJSON, write } from "./context.mjs";
+import { Work, finishWrites, idle } from "./unawaited.mjs";
 
 const [given, file, name, own, compiled] = process.argv.splice(2);
 const root = fs.realpathSync(given);
@@ -18,7 +19,9 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 // The directories to clear between attempts, if the process is reused.
 const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 let isOver = false;
+let maxUnawaitedSeconds;
 let cancellation = new AbortController();
 
 function end(status) {
@@ -115,7 +118,12 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
+  const setting = (key) => exported[key] ?? exported.default?.[key];
+  integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
+  maxUnawaitedSeconds = setting("maxUnawaitedSeconds") ?? 10;
+  if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
+    throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
+  }
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -129,41 +137,61 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-/** Waits for file operations, such as the writes of a stream, as the end of a script does. */
-async function finishWrites() {
-  const deadline = process.uptime() + 10;
-  while (process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind))) {
-    if (process.uptime() > deadline) return write(2, "warning: file operations did not finish: await them\n");
-    await new Promise((resolve) => setTimeout(resolve, 1));
-  }
+/** Whether the function expects a callback, like `(job, done)` in other job queues. */
+function takesCallback(handler) {
+  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, "");
+  return handler.length === 2 && /^[^(]*\([^()]*,\s*(done|cb|callback)\d*\s*,?\s*\)/.test(source);
+}
+
+/** Returns the value that the function passes to its callback, unless its promise has one first. */
+function callWithCallback(invoke) {
+  return new Promise((resolve, reject) => {
+    const returned = invoke((error, value) => (error ? reject(error) : resolve(value)));
+    if (returned instanceof Promise) returned.then((value) => value === undefined || resolve(value), reject);
+    idle.listener = () => {
+      write(2, "warning: the function has ended without calling its callback\n");
+      setImmediate(resolve, returned);
+    };
+  }).finally(() => (idle.listener = null));
 }
 
 async function call(handler, context) {
   if (integers.wereRounded) {
-    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
+    const advice = "to receive bigints, set 'exactIntegers: true' or edition 2027 on the job";
     write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
   }
+  const work = new Work(maxUnawaitedSeconds, handler.length > 1);
+  // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
+  const invoke = (...more) =>
+    new AsyncResource("attempt").runInAsyncScope(() => work.run(() => handler(context, ...more)));
   let value;
+  let hasEnded = true;
   process.exitCode = undefined; // Only a code that this call sets can fail it.
   try {
-    // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
-    value = await new AsyncResource("attempt").runInAsyncScope(handler, undefined, context);
+    value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
+    await nextTurn();
+    // The wait must not turn a finished attempt into a timeout.
+    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
+    if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
-    await new Promise((resolve) => setImmediate(resolve));
-    await finishWrites();
+    await nextTurn();
+    hasEnded = hasEnded && (await finishWrites());
   }
   // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
+  if (!hasEnded) {
+    const advice = `await it, or export maxUnawaitedSeconds from ${file} (0 ends such work at once)`;
+    write(2, `warning: the function has returned, but some of its work has not ended in time: ${advice}\n`);
+  }
   if (Number(process.exitCode)) throw mistake(`the function set process.exitCode to ${process.exitCode}`);
   let result;
   try {
-    result = toJSON(value, "the result");
+    result = resultToJSON(value);
   } catch (error) {
     // The function has done its work, which a retry would repeat.
     report({ final: true });
-    const text = messageOf(error).split("\n")[0];
-    throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
+    throw mistake(`the result is not JSON serializable: ${messageOf(error).split("\n")[0]}`);
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
@@ -201,10 +229,13 @@ for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocki
 process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was stopped")));
 process.on("uncaughtException", fail);
 process.on("unhandledRejection", fail);
-process.on("beforeExit", () => fail(mistake("the function awaits a promise that can never settle")));
+process.on("beforeExit", () =>
+  idle.listener ? idle.listener() : fail(mistake("the function awaits a promise that can never settle")),
+);
 process.on("exit", (status) => {
   if (isOver) return;
   reportFailure(mistake(`the process exited with code ${status} before the function returned`).message);
   process.exitCode = status || 1;
 });
+Work.prepare();
 run().catch(fail);

@@ -654,6 +654,9 @@ _registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any]
 # What pydantic writes instead of a secret.
 _STARS = "*" * 10
 _ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
+_LENIENT_ENCODER = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"))
+#: The cluster rejects JSON whose arrays and objects are nested more deeply.
+_MAX_DEPTH = 64
 
 
 def register_type(
@@ -667,13 +670,53 @@ def register_type(
 
 
 def dumps(value: Any) -> bytes:
+    return _text(value, _ENCODER).encode()
+
+
+def dumps_result(value: Any) -> tuple[bytes, str]:
+    """Returns a handler's result, or no bytes and a warning for the log if the result cannot be stored.
+
+    The handler has done its work, so this raises an exception only where `json.dumps` would.
+    """
+    if value is None:
+        return b"", ""
+    text = _text(value, _LENIENT_ENCODER)
+    is_suspect = "NaN" in text or "Infinity" in text
+    if is_suspect or text.count("[") + text.count("{") > _MAX_DEPTH:
+        problem = _unstorable(json.loads(text), 1)
+        if problem:
+            return (
+                b"",
+                f"warning: the result is not stored, because {problem[0] or 'it'} is {problem[1]}",
+            )
+    try:
+        return text.encode(), ""
+    except UnicodeEncodeError:  # A lone surrogate becomes U+FFFD.
+        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode(), ""
+
+
+def _unstorable(value: Any, depth: int) -> tuple[str, str] | None:
+    """Returns the path and the kind of the first part of parsed JSON that the cluster would reject."""
+    if isinstance(value, float) and value - value != 0:
+        return "", json.dumps(value)
+    if not isinstance(value, (list, dict)):
+        return None
+    if depth > _MAX_DEPTH:
+        return "", f"nested more than {_MAX_DEPTH} levels deep"
+    for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+        if problem := _unstorable(item, depth + 1):
+            return f"/{key}{problem[0]}", problem[1]
+    return None
+
+
+def _text(value: Any, encoder: json.JSONEncoder) -> str:
     try:
         # The standard encoder would not ask about a registered subclass of a JSON type.
         if not _registered:
-            return _ENCODER.encode(value).encode()
+            return encoder.encode(value)
     except TypeError:
         pass
-    return _ENCODER.encode(_plain(value)).encode()
+    return encoder.encode(_plain(value))
 
 
 def _plain(value: Any) -> Any:
@@ -992,6 +1035,32 @@ class ReservedModules:
         return spec
 
 
+class WorkModules:
+    """Has carillon_unawaited.py watch the modules that start work, once the function imports them."""
+
+    NAMES = "threading", "subprocess", "concurrent.futures._base"
+
+    @classmethod
+    def watch(cls) -> None:
+        sys.meta_path.insert(0, cls)
+        for name in filter(sys.modules.__contains__, cls.NAMES):
+            __import__("carillon_unawaited").watch(sys.modules[name])
+
+    @classmethod
+    def find_spec(cls, name: str, path: Any = None, target: object = None) -> Any:
+        spec: Any = name in cls.NAMES and PathFinder.find_spec(name, path or ReservedModules.PATH)
+        if not spec:
+            return None
+        execute = spec.loader.exec_module
+
+        def execute_and_watch(module: ModuleType) -> None:
+            execute(module)
+            __import__("carillon_unawaited").watch(module)
+
+        spec.loader.exec_module = execute_and_watch
+        return spec
+
+
 def use_byte_code(path: str) -> None:
     """Makes imports use the output of precompile.py, unless the job has chosen another Python."""
     with open(path, "rb") as file:
@@ -1136,7 +1205,21 @@ def is_awaitable(value: Any) -> bool:
     return inspect.isawaitable(value)
 
 
-def wait(awaitable: Any, context: Context) -> Any:
+def pauses_for_work(context: Context, seconds: float) -> Any:
+    """Yields how long to sleep for the function's unawaited work. Its wait must not cause a timeout."""
+    work = sys.modules.get("carillon_unawaited")
+    if not (work and seconds):
+        return ()
+    if work.has_work() and context.deadline:
+        seconds = min(seconds, context.deadline.timestamp() - work.time.time() - 1)
+    return work.pauses(seconds, lambda: context._is_stopped or has_signal(context))
+
+
+def has_signal(context: Context) -> bool:
+    return "signal" in vars(context) and context.signal.is_set()
+
+
+def wait(awaitable: Any, context: Context, seconds: float) -> Any:
     """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
     import asyncio
 
@@ -1148,7 +1231,12 @@ def wait(awaitable: Any, context: Context) -> Any:
             task.cancel()
 
         asyncio.get_running_loop().add_signal_handler(_signal.SIGTERM, cancel)
-        return await task
+        if seconds:
+            __import__("carillon_unawaited").watch_tasks(asyncio)
+        value = await task
+        for pause in pauses_for_work(context, seconds):
+            await asyncio.sleep(pause)
+        return value
 
     return asyncio.run(main())
 
@@ -1170,7 +1258,11 @@ def run(root: str, file: str, name: str) -> None:
         os.set_inheritable(descriptor, False)
     # Report this in advance, because no code here runs after `os._exit` or `os.exec`.
     _report({"unfinished": f"{file}:1: importing the file did not finish"})
-    function = find(load(root, file), file, name)
+    module = load(root, file)
+    function = find(module, file, name)
+    seconds = getattr(module, "MAX_UNAWAITED_SECONDS", 10)
+    if not (isinstance(seconds, (int, float)) and seconds >= 0):
+        raise SourceError(f"{file}:1: MAX_UNAWAITED_SECONDS must be 0 or more, not {seconds!r}")
     location = location_of(function, file)
     types = check_signature(function, f"{location}: '{name}'")
     if reused_directories:
@@ -1186,7 +1278,7 @@ def run(root: str, file: str, name: str) -> None:
     _report({"unfinished": f"{location}: the function did not return"})
     if types:
         context._convert(*types)
-    call(function, context, location)
+    call(function, context, location, seconds)
 
 
 def preload(function: Any) -> None:
@@ -1194,32 +1286,51 @@ def preload(function: Any) -> None:
     import inspect
 
     __import__("carillon_json")
+    __import__("carillon_unawaited")
     __import__("carillon_handler")._finish_dataclasses()
     if any(map(inspect.iscoroutinefunction, (function, inspect.unwrap(function)))):
         __import__("asyncio")
 
 
-def call(function: Any, context: Context, location: str) -> None:
+def call(function: Any, context: Context, location: str, seconds: float) -> None:
+    if seconds:
+        WorkModules.watch()
     try:
         value = function(context)
         if is_awaitable(value):
-            value = wait(value, context)
+            value = wait(value, context, seconds)
+        for pause in pauses_for_work(context, seconds):
+            __import__("time").sleep(pause)
     except SystemExit as exit:
         if isinstance(exit.code, str):
             raise
         text = f"the process exited with code {exit.code or 0} before the function returned"
         raise SourceError(f"{location}: {text}") from None
-    if context._is_stopped or ("signal" in vars(context) and context.signal.is_set()):
+    if context._is_stopped or has_signal(context):
         # An interrupted function has no valid result, whoever sent the signal.
         raise SourceError("the attempt was stopped")
     try:
-        result = b"" if value is None else _dumps(value)
+        result = encode_result(value)
     except Exception as error:
         # The function has done its work, which a retry would repeat.
         _report({"final": True})
         raise SourceError(f"{location}: the result is not JSON serializable: {error}") from None
     _write(3, result)
     _report({"unfinished": False})
+
+
+def encode_result(value: Any) -> bytes:
+    """Leaves only the rare results to the libraries' encoder, whose import is slow."""
+    try:
+        result = b"" if value is None else _dumps(value)
+        if result.count(b"[") + result.count(b"{") <= 64:
+            return result
+    except ValueError:
+        pass
+    result, warning = __import__("carillon_json").dumps_result(value)
+    if warning:
+        print(warning, file=sys.stderr, flush=True)
+    return result
 
 
 def describe(error: BaseException, root: str, file: str) -> str:
@@ -1251,7 +1362,7 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
         # The function may have used up its file descriptors.
         return str(error) or repr(error), f"{error!r}\n"
     trace = error.__traceback__
-    while trace and trace.tb_frame.f_globals is globals():
+    while trace and trace.tb_frame.f_globals.get("__name__") in (__name__, "carillon_unawaited"):
         trace = trace.tb_next
     details = "".join(traceback.format_exception(type(error), error, trace))
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details
@@ -1436,6 +1547,190 @@ def fork_for_each_attempt(paths: list[str]) -> bool:
     for descriptor in (CALLS, REPLIES, VARIABLES):
         os.close(descriptor)
     return is_first
+
+"""###),
+("carillon_unawaited.py", ###"""
+"""Finds the work that a function has started without waiting for it, and waits for that work.
+
+Work is a thread, an executor's future, an asyncio task or a subprocess. If the function has waited for it
+itself, even in vain, then the function has decided about it, and it is ignored here.
+"""
+
+from __future__ import annotations
+
+import sys
+import time
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+    from typing import Any
+
+# A longer timer is probably a timeout that was never cancelled.
+MAX_TIMER_SECONDS = 2
+AWAITED, HANDLED = "_carillon_awaited", "_carillon_handled"
+
+#: Maps each piece of work to a function that tells whether it has ended.
+_running: dict[Any, Callable[[], object]] = {}
+#: Each exception, with the objects through which the function could have waited for it.
+_failures: list[tuple[BaseException, tuple[Any, ...]]] = []
+_limit = 64
+
+
+def _add(work: Any, has_ended: Callable[[], object]) -> None:
+    global _limit
+    if len(_running) >= _limit:
+        _limit = 64 + 2 * _count_running()
+    _running[work] = has_ended
+
+
+def _count_running() -> int:
+    for work, has_ended in _running.copy().items():
+        if hasattr(work, AWAITED) or has_ended():
+            _running.pop(work, None)
+    return len(_running)
+
+
+def _add_failure(error: BaseException, *owners: Any) -> None:
+    # Each exception keeps its frames, and most are retrieved a moment later.
+    for failure in _failures[-2:]:
+        if not _is_unnoticed(failure[1]) and failure in _failures:
+            _failures.remove(failure)
+    if len(_failures) < 1000:
+        _failures.append((error, owners))
+
+
+def _is_unnoticed(owners: Iterable[Any]) -> bool:
+    return not any(
+        hasattr(one, AWAITED) or hasattr(one, HANDLED) or not getattr(one, "_log_traceback", True)
+        for one in owners
+    )
+
+
+def _wrap(owner: Any, name: str, before: Any = None, after: Any = None) -> None:
+    """Calls the hooks with the arguments of each call. Another version of Python may lack the name."""
+    if not (original := getattr(owner, name, None)):
+        return
+
+    def wrapper(*arguments: Any, **options: Any) -> Any:
+        if before:
+            before(*arguments, **options)
+        result = original(*arguments, **options)
+        if after:
+            after(*arguments, **options)
+        return result
+
+    wrapper.__wrapped__ = original  # type: ignore[attr-defined]
+    setattr(owner, name, wrapper)
+
+
+def _marker(mark: str) -> Callable[..., None]:
+    return lambda work, *_, **__: setattr(work, mark, True)
+
+
+def _mark_all(works: Iterable[Any], *_: Any) -> None:
+    for work in works:
+        try:
+            setattr(work, AWAITED, True)
+        except AttributeError:
+            pass  # Another library's future is not recorded here.
+
+
+def _watch_threads(threading: Any) -> None:
+    def started(thread: Any) -> None:
+        # An executor's threads stay when they are idle.
+        source = getattr(getattr(thread, "_target", None), "__module__", type(thread).__module__)
+        is_timeout = isinstance(thread, threading.Timer) and thread.interval > MAX_TIMER_SECONDS
+        if not (thread.daemon or is_timeout or str(source).startswith("concurrent.futures")):
+            _add(thread, lambda: thread.ident and not thread.is_alive())
+
+    def failed(report: Any) -> None:
+        if isinstance(report.exc_value, Exception) and report.thread and not report.thread.daemon:
+            _add_failure(report.exc_value, report.thread)
+
+    _wrap(threading.Thread, "start", started)
+    _wrap(threading.Thread, "join", _marker(AWAITED))
+    if getattr(threading.excepthook, "__module__", "") == "_thread":
+        _wrap(threading, "excepthook", failed)
+
+
+def _watch_futures(base: Any) -> None:
+    add_callback, exception = base.Future.add_done_callback, base.Future.exception
+
+    def ended(future: Any) -> None:
+        # Leaving an executor's `with` block joins its threads.
+        if not future.cancelled() and (error := exception(future)):
+            _add_failure(error, future, sys.modules["threading"].current_thread())
+        _running.pop(future, None)
+
+    def created(future: Any) -> None:
+        if sys._getframe(2).f_globals.get("__name__", "").startswith("concurrent.futures"):
+            _add(future, lambda: False)
+            add_callback(future, ended)
+
+    _wrap(base.Future, "__init__", after=created)
+    _wrap(base.Future, "result", _marker(AWAITED))
+    _wrap(base.Future, "exception", _marker(AWAITED))
+    _wrap(base.Future, "add_done_callback", _marker(HANDLED))
+    _wrap(
+        getattr(base, "_AcquireFutures", None), "__enter__", lambda locks: _mark_all(locks.futures)
+    )
+
+
+def _watch_processes(subprocess: Any) -> None:
+    def started(process: Any, *_: Any, **options: Any) -> None:
+        if not options.get("start_new_session"):
+            _add(process, lambda: process.poll() is not None)
+
+    _wrap(subprocess.Popen, "__init__", after=started)
+    _wrap(subprocess.Popen, "wait", _marker(AWAITED))
+
+
+def watch(module: Any) -> None:
+    """Starts to record the work of one of the modules in `carillon_launch.WorkModules`."""
+    watchers = {"threading": _watch_threads, "subprocess": _watch_processes}
+    watchers.get(module.__name__, _watch_futures)(module)
+
+
+def watch_tasks(asyncio: Any) -> None:
+    """Starts to record the tasks of the running loop."""
+
+    def ended(task: Any) -> None:
+        # `exception()` would count as retrieving it.
+        if task._log_traceback:
+            _add_failure(task._exception, task)
+        _running.pop(task, None)
+
+    def create(loop: Any, coroutine: Any, **options: Any) -> Any:
+        task = asyncio.Task(coroutine, loop=loop, **options)
+        _add(task, lambda: False)
+        task.add_done_callback(ended)
+        return task
+
+    asyncio.get_running_loop().set_task_factory(create)
+    _wrap(asyncio.tasks, "_wait", _mark_all)
+
+
+def has_work() -> bool:
+    return _count_running() > 0
+
+
+def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
+    """Yields how long to sleep until the work has ended. Then raises any exception that it has left."""
+    end = time.monotonic() + seconds
+    while _count_running() and not is_stopped() and time.monotonic() < end:
+        yield 0.005
+    is_unfinished = _count_running()
+    _running.clear()
+    for error, owners in _failures.copy():
+        if _is_unnoticed(owners):
+            raise error
+    if is_unfinished and not is_stopped():
+        text = (
+            "warning: the function has returned, but some of its work has not ended in time: wait for "
+            "it, or set MAX_UNAWAITED_SECONDS in the file (0 ends such work at once)"
+        )
+        print(text, file=sys.stderr, flush=True)
 
 """###),
 ("check.py", ###"""
@@ -1841,11 +2136,12 @@ if (import.meta.url === pathToFileURL(fs.realpathSync(process.argv[1])).href) {
 // The argument of a JavaScript or TypeScript handler, built on the protocol that all handlers use.
 // carillon-handler.d.ts describes it.
 import fs from "node:fs";
-import { format } from "node:util";
+import { format, types } from "node:util";
 
 const { env } = process;
 const EVENT_NAME = /^[\w-]+([.:][\w-]+)*$/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+const MAX_DEPTH = 64;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
 
@@ -1883,19 +2179,41 @@ export function report(line) {
   write(4, `${toJSON(line, "a report")}\n`);
 }
 
-/** Like JSON.stringify, but rejects values that it would drop or turn into `null` or `{}`. */
-export function toJSON(value, what) {
-  const paths = new Map();
-  const text = JSON.stringify(value, function (key, item) {
-    if (integers.areExact && typeof item === "bigint") return MARK + item;
+/** Like JSON.stringify, but passes each value that it would drop or turn into `null` or `{}` to `onLoss`. */
+function encode(value, hasBigints, onLoss) {
+  const [paths, depths] = [new Map(), new Map()];
+  const text = JSON.stringify(value, function (key, given) {
+    const item = types.isBoxedPrimitive(given) ? given.valueOf() : given;
+    if (hasBigints && typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
-    if (kind) throw new TypeError(`${what} is not JSON serializable: ${path ? `${path} is` : "it is"} ${kind}`);
-    if (typeof item === "object") paths.set(item, path);
+    if (kind) onLoss(`${path || "it"} is ${kind}`, item);
+    if (typeof item === "object" && item !== null) {
+      paths.set(item, path);
+      depths.set(item, (depths.get(this) ?? 0) + 1);
+      if (depths.get(item) > MAX_DEPTH) onLoss(`${path} is nested more than ${MAX_DEPTH} levels deep`);
+    }
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return integers.areExact ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+  return hasBigints ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+}
+
+function toJSON(value, what) {
+  return encode(value, integers.areExact, (problem) => {
+    throw new TypeError(`${what} is not JSON serializable: ${problem}`);
+  });
+}
+
+/** The function has done its work, so a result that JSON would distort is omitted instead of rejected. */
+export function resultToJSON(value) {
+  if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
+  let loss;
+  const text = encode(value, true, (problem, item) => {
+    if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
+  });
+  if (!loss) return text;
+  write(2, `warning: the result is not stored, because ${loss}\n`);
 }
 
 function unfitKind(item) {
@@ -2055,7 +2373,8 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
-import { integers, makeContext, report, toJSON, write } from "./context.mjs";
+import { integers, makeContext, report, resultToJSON, write } from "./context.mjs";
+import { Work, finishWrites, idle } from "./unawaited.mjs";
 
 const [given, file, name, own, compiled] = process.argv.splice(2);
 const root = fs.realpathSync(given);
@@ -2063,7 +2382,9 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 // The directories to clear between attempts, if the process is reused.
 const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 let isOver = false;
+let maxUnawaitedSeconds;
 let cancellation = new AbortController();
 
 function end(status) {
@@ -2160,7 +2481,12 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  integers.areExact = (exported.exactIntegers ?? exported.default?.exactIntegers) === true;
+  const setting = (key) => exported[key] ?? exported.default?.[key];
+  integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
+  maxUnawaitedSeconds = setting("maxUnawaitedSeconds") ?? 10;
+  if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
+    throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
+  }
   // `module.exports` is the default export, even if it has a `default` of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
@@ -2174,41 +2500,61 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-/** Waits for file operations, such as the writes of a stream, as the end of a script does. */
-async function finishWrites() {
-  const deadline = process.uptime() + 10;
-  while (process.getActiveResourcesInfo().some((kind) => /^(FSReq|CloseReq)/.test(kind))) {
-    if (process.uptime() > deadline) return write(2, "warning: file operations did not finish: await them\n");
-    await new Promise((resolve) => setTimeout(resolve, 1));
-  }
+/** Whether the function expects a callback, like `(job, done)` in other job queues. */
+function takesCallback(handler) {
+  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, "");
+  return handler.length === 2 && /^[^(]*\([^()]*,\s*(done|cb|callback)\d*\s*,?\s*\)/.test(source);
+}
+
+/** Returns the value that the function passes to its callback, unless its promise has one first. */
+function callWithCallback(invoke) {
+  return new Promise((resolve, reject) => {
+    const returned = invoke((error, value) => (error ? reject(error) : resolve(value)));
+    if (returned instanceof Promise) returned.then((value) => value === undefined || resolve(value), reject);
+    idle.listener = () => {
+      write(2, "warning: the function has ended without calling its callback\n");
+      setImmediate(resolve, returned);
+    };
+  }).finally(() => (idle.listener = null));
 }
 
 async function call(handler, context) {
   if (integers.wereRounded) {
-    const advice = `to receive bigints, add 'export const exactIntegers = true' to ${file}`;
+    const advice = "to receive bigints, set 'exactIntegers: true' or edition 2027 on the job";
     write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
   }
+  const work = new Work(maxUnawaitedSeconds, handler.length > 1);
+  // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
+  const invoke = (...more) =>
+    new AsyncResource("attempt").runInAsyncScope(() => work.run(() => handler(context, ...more)));
   let value;
+  let hasEnded = true;
   process.exitCode = undefined; // Only a code that this call sets can fail it.
   try {
-    // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
-    value = await new AsyncResource("attempt").runInAsyncScope(handler, undefined, context);
+    value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
+    await nextTurn();
+    // The wait must not turn a finished attempt into a timeout.
+    const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
+    if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
-    await new Promise((resolve) => setImmediate(resolve));
-    await finishWrites();
+    await nextTurn();
+    hasEnded = hasEnded && (await finishWrites());
   }
   // An interrupted function has no valid result, whoever sent the signal.
   cancellation.signal.throwIfAborted();
+  if (!hasEnded) {
+    const advice = `await it, or export maxUnawaitedSeconds from ${file} (0 ends such work at once)`;
+    write(2, `warning: the function has returned, but some of its work has not ended in time: ${advice}\n`);
+  }
   if (Number(process.exitCode)) throw mistake(`the function set process.exitCode to ${process.exitCode}`);
   let result;
   try {
-    result = toJSON(value, "the result");
+    result = resultToJSON(value);
   } catch (error) {
     // The function has done its work, which a retry would repeat.
     report({ final: true });
-    const text = messageOf(error).split("\n")[0];
-    throw mistake(text.startsWith("the result") ? text : `the result is not JSON serializable: ${text}`);
+    throw mistake(`the result is not JSON serializable: ${messageOf(error).split("\n")[0]}`);
   }
   if (result !== undefined) write(3, result);
   report({ unfinished: false });
@@ -2246,12 +2592,15 @@ for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocki
 process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was stopped")));
 process.on("uncaughtException", fail);
 process.on("unhandledRejection", fail);
-process.on("beforeExit", () => fail(mistake("the function awaits a promise that can never settle")));
+process.on("beforeExit", () =>
+  idle.listener ? idle.listener() : fail(mistake("the function awaits a promise that can never settle")),
+);
 process.on("exit", (status) => {
   if (isOver) return;
   reportFailure(mistake(`the process exited with code ${status} before the function returned`).message);
   process.exitCode = status || 1;
 });
+Work.prepare();
 run().catch(fail);
 
 """###),
@@ -2396,6 +2745,186 @@ export function acceptCall(variables) {
   for (const name of Object.getOwnPropertyNames(env)) if (!variables.has(name)) delete env[name];
   for (const [name, value] of variables) if (env[name] !== value) env[name] = value;
   reply(0);
+}
+
+"""###),
+("unawaited.mjs", ###"""
+// Finds the work that a function has started without awaiting it, and waits for that work.
+//
+// The event loop cannot tell work from an idle connection or a leftover timer. So work is an `await` or a
+// `then` that the function's call has caused, a child process, a request, or a timer that is about to fire.
+import { AsyncLocalStorage, createHook } from "node:async_hooks";
+import { ChildProcess } from "node:child_process";
+import diagnostics from "node:diagnostics_channel";
+import { promiseHooks } from "node:v8";
+
+const FILE_OPERATION = /^(FSReq|CloseReq)/;
+const OPERATION = /^(FSReq|CloseReq|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
+/** A longer timer that no promise waits for is probably a timeout that was never cleared. */
+const MAX_TIMER_MS = 2000;
+
+const current = new AsyncLocalStorage();
+const resources = () => process.getActiveResourcesInfo();
+const count = (kinds, pattern) => kinds.filter((kind) => pattern.test(kind)).length;
+let isWatching = false;
+let isRacing = false;
+
+/** Runs when the event loop has nothing left to do. */
+export const idle = { listener: null };
+
+function watch() {
+  isWatching = true;
+  promiseHooks.createHook({
+    init: (promise, parent) => parent && !isRacing && current.getStore()?.add(promise, parent),
+    settled: (promise) => Work.active?.remove(promise),
+  });
+  createHook({ init: (_, type, __, timer) => type === "Timeout" && current.getStore()?.addTimer(timer) }).enable();
+  diagnostics.subscribe("http.client.request.start", ({ request }) => current.getStore()?.requests.add(request));
+  // Node.js 18 has no channel for child processes.
+  const { spawn } = ChildProcess.prototype;
+  ChildProcess.prototype.spawn = function (options) {
+    const result = spawn.call(this, options);
+    current.getStore()?.children.add(this);
+    return result;
+  };
+  // The losers of a race are abandoned on purpose.
+  for (const name of ["race", "any"]) {
+    const original = Promise[name];
+    Promise[name] = function (values) {
+      if (typeof values?.[Symbol.iterator] !== "function") return original.call(this, values);
+      const all = [...values];
+      for (let one of all) while (one) one = Work.active?.remove(one);
+      isRacing = true;
+      try {
+        return original.call(this, all);
+      } finally {
+        isRacing = false;
+      }
+    };
+  }
+}
+
+/** A set that drops its finished members as it grows, so that a long call does not keep them all. */
+class Pending extends Set {
+  #limit = 64;
+
+  constructor(isPending) {
+    super();
+    this.isPending = isPending;
+  }
+
+  add(member) {
+    if (this.size >= this.#limit) this.#limit = 64 + 2 * this.list().length;
+    return super.add(member);
+  }
+
+  list() {
+    for (const member of this) if (!this.isPending(member)) this.delete(member);
+    return [...this];
+  }
+}
+
+/** The work of one call. */
+export class Work {
+  static active = null;
+  static #ownResources;
+
+  requests = new Pending(({ destroyed, res }) => !destroyed && !(res && (res.complete || !res.readableFlowing)));
+  children = new Pending((child) => child._closesGot < child._closesNeeded);
+  #timers = new Pending(({ timer }) => !timer._destroyed);
+  #parents = new WeakMap();
+  #promises = 0;
+  #hasReturned = false;
+  #maxTimer;
+
+  /** Must be called before the function's file is loaded. */
+  static prepare() {
+    Work.#ownResources = resources().filter((kind) => !OPERATION.test(kind)).length;
+  }
+
+  /** With `hasCallbacks`, the function is known to continue in callbacks, so every timer counts. */
+  constructor(seconds, hasCallbacks) {
+    this.seconds = seconds;
+    this.#maxTimer = hasCallbacks ? seconds * 1000 : MAX_TIMER_MS;
+  }
+
+  run(call) {
+    if (!this.seconds) return call();
+    if (!isWatching) watch();
+    Work.active = this;
+    return current.run(this, call);
+  }
+
+  add(promise, parent) {
+    if (Work.active !== this) return;
+    this.#parents.set(promise, parent);
+    this.#promises += 1;
+  }
+
+  /** Returns the promise's parent, if the promise was pending. */
+  remove(promise) {
+    const parent = this.#parents.get(promise);
+    if (this.#parents.delete(promise)) this.#promises -= 1;
+    return parent;
+  }
+
+  addTimer(timer) {
+    if (Work.active !== this || timer._repeat) return;
+    // A timer that sets the next one would never end. The timer of a promise matters only if it is awaited.
+    const isWork =
+      !this.#hasReturned &&
+      timer._idleTimeout <= this.#maxTimer &&
+      !/at new Promise|node:timers\/promises/.test(new Error().stack);
+    this.#timers.add({ timer, isWork, time: performance.now() + timer._idleTimeout });
+  }
+
+  /** Waits until the work has ended, and returns false if it does not end within `seconds`. */
+  async finish(seconds, signal) {
+    this.#hasReturned = true;
+    const end = performance.now() + seconds * 1000;
+    // One operation often starts the next in a later turn of the event loop.
+    for (let quiet = 0; !signal.aborted; ) {
+      const timers = this.#timers.list().filter(({ timer }) => timer.hasRef());
+      const kinds = resources();
+      const isBusy =
+        count(kinds, OPERATION) > 0 ||
+        this.children.list().some((child) => child._handle?.hasRef() ?? true) ||
+        this.requests.list().length > 0 ||
+        timers.some(({ isWork, time }) => isWork && time < end);
+      if (!isBusy && this.#promises === 0) {
+        if (quiet-- <= 0) break;
+      } else {
+        quiet = 1;
+      }
+      const hasOnlyTimers = kinds.filter((kind) => kind !== "Timeout").length <= Work.#ownResources;
+      const isAsleep = hasOnlyTimers && timers.length > 0 && timers.every(({ time }) => time > end);
+      if (performance.now() > end || (quiet && !isBusy && isAsleep)) return false;
+      // Promises that nothing can settle are no work.
+      if (!(await pause()) && !isBusy) break;
+    }
+    return true;
+  }
+}
+
+/** Returns false if nothing else has kept the event loop alive. */
+function pause() {
+  return new Promise((resolve) => {
+    const timer = setTimeout(resolve, 2, true).unref();
+    idle.listener = () => {
+      clearTimeout(timer);
+      setImmediate(resolve, false);
+    };
+  }).finally(() => (idle.listener = null));
+}
+
+/** Waits for file operations, such as the writes of a stream, as the end of a script does. */
+export async function finishWrites() {
+  const deadline = process.uptime() + 10;
+  while (count(resources(), FILE_OPERATION) > 0) {
+    if (process.uptime() > deadline) return false;
+    await new Promise((resolve) => setTimeout(resolve, 1));
+  }
+  return true;
 }
 
 """###),

@@ -158,7 +158,7 @@ extension NotificationContent {
   var shownError: String {
     PlainText.start(of: PlainText.lines(error), maxBytes: Self.maxErrorBytes)
   }
-  var shortError: String { PlainText.line(error, maxBytes: Self.maxShortErrorBytes) }
+  var shortError: String { PlainText.line(error.firstLine, maxBytes: Self.maxShortErrorBytes) }
   var shownNewOutput: String { PlainText.lines(incident?.newOutput ?? "") }
   var shownLog: String { PlainText.end(of: log, maxBytes: Self.maxLogBytes) }
   var shownCommand: String { PlainText.lines(command) }

@@ -107,7 +107,8 @@ extension HTML {
   /// Returns text from a user or the node, truncated to fit a table row.
   static func excerpt(_ text: String, bytes maximum: Int = 160) -> HTML {
     guard !text.isEmpty else { return "" }
-    return "<bdi>\(text.prefix(bytes: maximum))\(if: text.utf8.count > maximum, "…")</bdi>"
+    let start = text.firstLine.prefix(bytes: maximum)
+    return "<bdi>\(start)\(if: start.utf8.count < text.utf8.count, "…")</bdi>"
   }
 
   /// Joins short phrases into one line.

@@ -101,7 +101,9 @@ enum ExecutionText {
       ] + (wide ? [.init("QUEUE"), .init("CREATED")] : []), width: Terminal.width)
     for execution in executions {
       let part = [execution.host, execution.step].filter { !$0.isEmpty }.joined(separator: "/")
-      var why = [part.isEmpty ? "" : "[\(part)]", reason(execution)].filter { !$0.isEmpty }
+      var why = [part.isEmpty ? "" : "[\(part)]", reason(execution).firstLine].filter {
+        !$0.isEmpty
+      }
       let due = execution.due?.dueTime.map(TimeText.utc) ?? ""
       if ofBackfill {
         if !execution.requeuedAs.isEmpty {

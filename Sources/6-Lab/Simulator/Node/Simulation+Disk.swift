@@ -46,12 +46,13 @@ extension Simulation {
       + diskDelay(.slowLogWrite, index) + diskDelay(.slowCluster, index)
   }
 
+  private func mayCrash(_ index: Int) -> Bool { !mix.isSteady || steady?.victim == index }
+
   /// Sometimes cuts the power during a sync, because a power loss at a random time rarely hits
   /// half-written data.
   private func schedulePowerLoss(_ index: Int, before end: Monotonic) {
     guard !isHealed, mix.rate(.powerLoss) > 0, random.disk.happens(3),
-      !nodes.contains(where: { !$0.isRunning && !$0.isRetired }),
-      !mix.isSteady || steady?.victim == index
+      !nodes.contains(where: { !$0.isRunning && !$0.isRetired }), mayCrash(index)
     else { return }
     let duration = min(end - now, .milliseconds(50))
     queue.add(
@@ -161,7 +162,7 @@ extension Simulation {
     do {
       let machine = try store.load(knows: nodes[index].build)
       // A crash may follow any step between here and the end.
-      if !isHealed, mix.rate(.kill) > 0, random.disk.happens(150) {
+      if !isHealed, mix.rate(.kill) > 0, random.disk.happens(150), mayCrash(index) {
         report.count(.kill)
         queue.add(
           .death(index, generation: nodes[index].generation),

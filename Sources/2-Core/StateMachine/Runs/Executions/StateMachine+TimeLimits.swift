@@ -52,9 +52,10 @@ extension StateMachine {
   /// again, so its report, a cancellation and the loss of its worker all have their usual effects.
   mutating func beginOverrun(_ slot: Int32) {
     let (live, limit) = (executions[slot], maxOverrun(of: slot))
-    guard limit > .zero,
-      live.cancelling == nil || live.cancelling == .timeout && live.cancelNote == nil
-    else { return }
+    let isKept = [.none, .omitted, .orphaning, .moduleDisabled].contains(
+      jobs[job: live.job].deletion)
+    let isTimeout = live.cancelling == .timeout && live.cancelNote == nil && isKept
+    guard limit > .zero, live.cancelling == nil || isTimeout else { return }
     executions[slot].cancelling = nil
     executions[slot].deadline = time + limit
     setEndTimer(slot)

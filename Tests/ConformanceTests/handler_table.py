@@ -1,0 +1,93 @@
+"""Handlers that must have the same outcome in a module, in each library and in Django.
+
+A body gets the context as `c` and the payload as `p`. `work(seconds)` blocks, and leaves marks meanwhile.
+"""
+
+from dataclasses import dataclass, field, replace
+from typing import Any
+
+MODULES, LIBRARIES = ("module.py", "module.js"), ("python", "node", "django")
+WAYS = (*MODULES, *LIBRARIES)
+LARGE = 2**60 + 1
+
+
+@dataclass(frozen=True)
+class Outcome:
+    state: str = "COMPLETED"
+    result: Any = None
+    #: How often the handler was called, and how often `work` reached its end before the execution ended.
+    calls: int = 1
+    finished: int = 0
+    events: int = 0
+    #: Whether the log says that the result is not stored.
+    warns: bool = False
+
+
+@dataclass
+class Row:
+    name: str
+    python: str | None
+    javascript: str | None
+    outcome: Outcome
+    #: Job keys, in addition to edition 2027 and one retry.
+    keys: dict[str, Any] = field(default_factory=dict)
+    #: The ways that have another outcome, that outcome, and the reason.
+    differs: tuple[tuple[str, ...], Outcome, str] | None = None
+    parameters: str = "c"
+
+    def body(self, way: str) -> str | None:
+        return self.javascript if way in ("module.js", "node") else self.python
+
+    def expected(self, way: str) -> Outcome:
+        return self.differs[1] if self.differs and way in self.differs[0] else self.outcome
+
+
+FAILED, RETRIED = Outcome("FAILED"), Outcome("FAILED", calls=2)
+OMITTED = Outcome(warns=True)
+TIMED_OUT = Outcome("TIMEOUT", calls=2)
+SHORT = {"timeout": "2s", "killGrace": "100ms"}
+KILLED = MODULES, TIMED_OUT, "a module's function has its own process, which is killed"
+SHARED = "the application's process outlives the attempt, so the work goes on"
+
+ROWS = [
+    Row("value", "return {'a': [1, None, 'é']}", "return { a: [1, null, 'é'] }", Outcome(result={"a": [1, None, "é"]})),
+    Row("nothing", "pass", "", Outcome()),
+    Row("exception", "c.emit(p['event']); 1 / 0", "c.emit(p.event); null.a", RETRIED),
+    Row("final", "c.no_retry(); 1 / 0", "c.noRetry(); null.a", FAILED),
+    Row("snooze", "return c.attempt > 1 or c.snooze(0)", "return c.attempt > 1 || c.snooze(0)", Outcome(result=True, calls=2)),
+    Row("large-integer", "return p['large']", "return p.large", Outcome(result=LARGE)),
+    Row("empty-members", "return None, None", "return Promise.all([1, 2].map(async () => {}))", Outcome(result=[None, None])),
+    Row("converted-members", "return {1: (2,)}", "return { 1: [Object(2)], f() {}, u: undefined }", Outcome(result={"1": [2]})),
+    Row("half-an-emoji", r"return 'a\ud83c'", r"return 'a\ud83c'", Outcome(result="a\ufffd")),
+    Row("nan", "c.emit(p['event']); return [float('nan')]", "c.emit(p.event); return [NaN]", replace(OMITTED, events=1)),
+    Row("deep", "return json.loads('[' * 65 + ']' * 65)", "return JSON.parse('['.repeat(65) + ']'.repeat(65))", OMITTED),
+    Row("map", None, "return new Map([[1, 2]])", OMITTED),
+    Row("all-settled", None, "return Promise.allSettled([Promise.reject(new Error('a'))])", OMITTED),
+    Row("promises-inside", None, "return [1].map(() => work(0.2))", replace(OMITTED, finished=1)),
+    Row("cycle", "a = []; a.append(a); return a", "const a = []; a.push(a); return a", FAILED),
+    Row("generator", "return (work(0) for _ in 'a')", "return (function* () { yield work(0); })()", FAILED),
+    Row("callback", None, "work(0.2).then(() => done(null, 1))", Outcome(result=1, finished=1), parameters="c, done"),
+    Row("callback-error", None, "setTimeout(() => done(new Error('a')), 50)", RETRIED, parameters="c, done"),
+    Row("second-parameter", None, "setTimeout(() => finish(), 50)", RETRIED, parameters="c, finish"),
+    Row(
+        "unawaited", "threading.Thread(target=work, args=[2]).start()", "work(2)", Outcome(finished=1),
+        differs=(LIBRARIES, Outcome(), SHARED),
+    ),
+    Row(
+        "outlasts-its-timeout", "work(3.5); return 1", "await work(3.5); return 1", Outcome(result=1, finished=1),
+        SHORT, KILLED,
+    ),
+    Row(
+        "fails-after-its-timeout", "work(3.5); c.no_retry(); 1 / 0", "await work(3.5); c.noRetry(); null.a",
+        Outcome("FAILED", finished=1), SHORT, KILLED,
+    ),
+    Row(
+        "notices-its-timeout", "c.signal.wait(); return 1", "while (!c.signal.aborted) await sleep(10); return 1",
+        TIMED_OUT, SHORT,
+    ),
+    Row(
+        "stops-slowly", "c.signal.wait(); work(1)", "while (!c.signal.aborted) await sleep(10); await work(1)",
+        replace(TIMED_OUT, finished=2), SHORT, KILLED,
+    ),
+    Row("hangs", "work(60)", "await work(60)", Outcome("TIMEOUT"), SHORT | {"maxOverrun": "500ms", "retries": 0}),
+]  # fmt: skip
