@@ -10,6 +10,8 @@ import weakref
 from dataclasses import replace
 from unittest import mock
 
+from nodes import eventually
+
 import carillon
 from carillon import api, testing
 from carillon._work.attempt import Attempt
@@ -159,6 +161,66 @@ class Attempts(unittest.TestCase):
 
         self.perform(fail)
         self.assertFalse(tasks[0].done())
+
+    def test_a_forgotten_task_fails_the_attempt_inside_its_hooks(self):
+        @self.worker.around_async
+        @contextlib.asynccontextmanager
+        async def transaction(context):
+            try:
+                yield
+            except OSError:
+                self.seen.append("rollback")
+                raise
+
+        async def send():
+            raise OSError("forgotten")
+
+        async def last(context):
+            asyncio.ensure_future(send())
+
+        async def earlier(context):
+            asyncio.create_task(send())
+            await asyncio.sleep(0.01)
+
+        async def handled(context):
+            task = asyncio.create_task(send())
+            await asyncio.sleep(0.01)
+            await asyncio.gather(task, send(), return_exceptions=True)
+
+        for function, error in (last, "forgotten"), (earlier, "forgotten"), (handled, ""):
+            self.seen.clear()
+            self.assertEqual(self.perform(function).fail.error, error)
+            self.assertEqual(self.seen, ["rollback", error] if error else [])
+
+    def test_a_task_that_fails_after_the_report_is_logged(self):
+        release = threading.Event()
+
+        async def late():
+            await asyncio.to_thread(release.wait, 60)
+            raise OSError("too late")
+
+        async def forget(context):
+            asyncio.create_task(late())
+
+        with self.assertLogs("asyncio") as logs:
+            self.assertTrue(self.perform(forget).HasField("complete"))
+            release.set()
+            eventually("the exception", lambda: (gc.collect(), logs.output)[1])
+        self.assertIn("too late", logs.output[0])
+
+    def test_a_timeout_does_not_discard_what_a_hook_has_committed(self):
+        @self.worker.around
+        @contextlib.contextmanager
+        def commit(context):
+            yield
+            self.stop("TIMEOUT", "timed out")
+
+        overrun = {"seconds": 9}
+        self.perform(lambda c: 1, max_overrun=overrun)
+        self.assertIsNone(self.attempt.overriding_stop(has_completed=True))
+        end = self.perform(lambda c: self.stop("TIMEOUT", "rolled back"), max_overrun=overrun)
+        self.assertIs(self.attempt.overriding_stop(has_completed=False), end)
+        self.assertEqual(self.seen, ["rolled back"])
 
     def test_the_cluster_sets_the_limit_of_a_result(self):
         for limit, fits in (0, False), (1_500_001, False), (1_500_002, True):

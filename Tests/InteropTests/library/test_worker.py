@@ -1,4 +1,6 @@
 import asyncio
+import contextlib
+import io
 import json
 import runpy
 import sys
@@ -96,7 +98,7 @@ class Handlers(Case):
             "Unprintable": lambda c: throw(Unprintable()),
             "a\ufffd?b": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
             "as JSON: Object of type set": lambda c: {1},
-            "as JSON: Out of range": lambda c: float("nan"),
+            "a.b cannot be encoded as JSON": lambda c: c.emit("a.b", float("nan")),
             "limit of 1 MiB": lambda c: "x" * (5 << 20),
             "at most 1000 events": lambda c: [c.emit("a.b") for _ in range(1001)],
             "events[0].key": lambda c: c.emit("a.b", key="k" * 999),
@@ -111,7 +113,7 @@ class Handlers(Case):
             concurrency=1,
         )
         with self.assertLogs("carillon") as logs:
-            blocked = self.ended(self.begin("block", timeouts={"attempt": {"seconds": 1}}))
+            blocked = self.ended(self.begin("block", timeouts={"attempt": 1, "max_overrun": 0}))
             eventually("a warning", lambda: "still running" in str(logs.output))
         self.assertEqual(blocked.state, api.Execution.TIMEOUT)
         for words in mistakes:
@@ -131,11 +133,13 @@ class Handlers(Case):
 
         self.cluster.ctl("secret", "set", "db", stdin="hunter-two")
         self.client.ensure_consumer("leaks", "leak.*")
+        own_output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         self.work({"leak": leak})
         ended = self.ended(
             self.begin("leak", secrets=[{"name": "db"}], masking={"rules": [r"(?<=pin )\d+"]})
         )
         self.assertEqual((ended.result, ended.logs), (b'["***",10]', "*** pin *** password=***\n"))
+        self.assertEqual(own_output.getvalue(), ended.logs)
         event = next(self.client.consume("leaks")).event
         self.assertEqual((event.key, event.payload), ("***", ["***"]))
         failed = self.ended(self.begin("leak", True))
@@ -171,9 +175,11 @@ class Handlers(Case):
                 print(piece, end="")
             print("done")
 
+        own_output = self.enterContext(contextlib.redirect_stdout(io.StringIO()))
         self.work({"dots": dots})
         logs = self.ended(self.begin("dots", logs={"limit_bytes": 1024})).logs
         self.assertRegex(logs, r"(?s)^a{500}.*were omitted[^Z]*done$")
+        self.assertRegex(own_output.getvalue(), r"^a{2000}[^Z]*done$")
 
     def test_requests_for_retries(self):
         def ask(context):
@@ -205,6 +211,27 @@ class Handlers(Case):
             ended = self.ended(self.begin("unusable", words, retry={"retries": 3}))
             self.assertEqual((ended.state, len(ended.attempts)), (ended.FAILED, 1))
             self.assertIn(words, ended.error)
+
+    def test_a_result_that_json_dumps_accepts_completes_with_its_follow_ups(self):
+        def nested(depth):
+            return json.loads("[" * depth + "]" * depth)
+
+        cases = [
+            (float("nan"), None, "it is NaN"),
+            ({"a": [1, -float("inf")]}, None, "/a/1 is -Infinity"),
+            (nested(65), None, "/0" * 64 + " is nested more than 64 levels deep"),
+            ([nested(63)] * 2, [nested(63)] * 2, ""),
+            ({float("nan"): "Infinity", 1: (2,)}, {"NaN": "Infinity", "1": [2]}, ""),
+            ({"\ud83c": "\udc80a\ud83c\udf89"}, {"\ufffd": "\ufffda🎉"}, ""),
+        ]
+        self.work({"lossy": lambda c: c.enqueue("after-lossy") or cases[c.payload][0]})
+        self.client.ensure_job("after-lossy")
+        for index, (_, result, problem) in enumerate(cases):
+            id = self.begin("lossy", index)
+            self.assertEqual(self.client.result(id, 30), result)
+            warning = problem and f"warning: the result is not stored, because {problem}\n"
+            self.assertEqual(self.ended(id).logs, warning)
+        self.assertEqual(len(list(self.client.executions(job="after-lossy"))), len(cases))
 
     def test_only_a_completed_attempt_creates_its_follow_ups(self):
         def first(context):

@@ -22,6 +22,9 @@ _registered: dict[type, tuple[abc.Callable[[Any], Any], abc.Callable[[Any], Any]
 # What pydantic writes instead of a secret.
 _STARS = "*" * 10
 _ENCODER = json.JSONEncoder(allow_nan=False, ensure_ascii=False, separators=(",", ":"))
+_LENIENT_ENCODER = json.JSONEncoder(ensure_ascii=False, separators=(",", ":"))
+#: The cluster rejects JSON whose arrays and objects are nested more deeply.
+_MAX_DEPTH = 64
 
 
 def register_type(
@@ -35,13 +38,53 @@ def register_type(
 
 
 def dumps(value: Any) -> bytes:
+    return _text(value, _ENCODER).encode()
+
+
+def dumps_result(value: Any) -> tuple[bytes, str]:
+    """Returns a handler's result, or no bytes and a warning for the log if the result cannot be stored.
+
+    The handler has done its work, so this raises an exception only where `json.dumps` would.
+    """
+    if value is None:
+        return b"", ""
+    text = _text(value, _LENIENT_ENCODER)
+    is_suspect = "NaN" in text or "Infinity" in text
+    if is_suspect or text.count("[") + text.count("{") > _MAX_DEPTH:
+        problem = _unstorable(json.loads(text), 1)
+        if problem:
+            return (
+                b"",
+                f"warning: the result is not stored, because {problem[0] or 'it'} is {problem[1]}",
+            )
+    try:
+        return text.encode(), ""
+    except UnicodeEncodeError:  # A lone surrogate becomes U+FFFD.
+        return text.encode("utf-16", "surrogatepass").decode("utf-16", "replace").encode(), ""
+
+
+def _unstorable(value: Any, depth: int) -> tuple[str, str] | None:
+    """Returns the path and the kind of the first part of parsed JSON that the cluster would reject."""
+    if isinstance(value, float) and value - value != 0:
+        return "", json.dumps(value)
+    if not isinstance(value, (list, dict)):
+        return None
+    if depth > _MAX_DEPTH:
+        return "", f"nested more than {_MAX_DEPTH} levels deep"
+    for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+        if problem := _unstorable(item, depth + 1):
+            return f"/{key}{problem[0]}", problem[1]
+    return None
+
+
+def _text(value: Any, encoder: json.JSONEncoder) -> str:
     try:
         # The standard encoder would not ask about a registered subclass of a JSON type.
         if not _registered:
-            return _ENCODER.encode(value).encode()
+            return encoder.encode(value)
     except TypeError:
         pass
-    return _ENCODER.encode(_plain(value)).encode()
+    return encoder.encode(_plain(value))
 
 
 def _plain(value: Any) -> Any:

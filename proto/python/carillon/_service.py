@@ -3,6 +3,7 @@ from __future__ import annotations
 import abc
 import asyncio
 import contextlib
+import functools
 import inspect
 import queue
 import signal
@@ -14,11 +15,12 @@ from typing import Any, Generic, TypeVar
 from ._calls import T
 from ._values import Seconds, to_seconds
 from ._work import signals
-from ._work.coroutines import Coroutines
+from ._work.coroutines import Coroutines, check_tasks
 
 Argument = TypeVar("Argument")
 Hook = Callable[[Argument], contextlib.AbstractContextManager[Any]]
 AsyncHook = Callable[[Argument], contextlib.AbstractAsyncContextManager[Any]]
+Work = Callable[[Coroutines], None]
 _SUPPRESSED = "a hook suppressed the exception of another hook"
 
 
@@ -82,8 +84,7 @@ class Service(abc.ABC, Generic[Argument]):
         Waits for the cluster if it is unreachable. Raises `Error` if the cluster rejects a
         worker's first session, or a consumer's calls.
         """
-        with signals.handled(self._signalled, signal.SIGTERM, signal.SIGINT):
-            self._run(concurrency, None)
+        self._run_here(functools.partial(self._work, concurrency))
 
     async def serve(self, concurrency: int = 4) -> None:
         """Like `run`, but runs `async` handlers on the caller's event loop.
@@ -91,8 +92,15 @@ class Service(abc.ABC, Generic[Argument]):
         The service drains when this task is cancelled. It also drains on SIGTERM, unless the
         program has its own handler for that signal.
         """
+        await self._serve(functools.partial(self._work, concurrency))
+
+    def _run_here(self, work: Work) -> None:
+        with signals.handled(self._signalled, signal.SIGTERM, signal.SIGINT):
+            self._run(work, None)
+
+    async def _serve(self, function: Work) -> None:
         loop, thread = asyncio.get_running_loop(), ThreadPoolExecutor(1)
-        work = loop.run_in_executor(thread, self._run, concurrency, loop)
+        work = loop.run_in_executor(thread, self._run, function, loop)
         thread.shutdown(wait=False)
         numbers = [signal.SIGTERM] if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL else []
         cancellation = None
@@ -117,13 +125,13 @@ class Service(abc.ABC, Generic[Argument]):
     def _work(self, concurrency: int, coroutines: Coroutines) -> None:
         """Runs handlers until a drain time arrives in `_stops` and the drain is over."""
 
-    def _run(self, concurrency: int, loop: asyncio.AbstractEventLoop | None) -> None:
+    def _run(self, work: Work, loop: asyncio.AbstractEventLoop | None) -> None:
         if not self._running.acquire(blocking=False):
             raise RuntimeError(f"the {type(self).__name__} is already running")
         try:
             coroutines = Coroutines(loop, self._shares_loop, self._cancels_tasks)
             with contextlib.closing(coroutines):
-                self._work(concurrency, coroutines)
+                work(coroutines)
         finally:
             self._stops = queue.SimpleQueue()
             self._running.release()
@@ -176,7 +184,9 @@ class Service(abc.ABC, Generic[Argument]):
             for hook in self._async_hooks:
                 await hooks.enter_async_context(hook(argument))
             try:
-                return await awaitable
+                value = await awaitable
+                await check_tasks()  # The hooks must see a forgotten task's exception.
+                return value
             except BaseException as error:
                 failure = error
                 raise

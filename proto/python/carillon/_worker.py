@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import socket
 from collections.abc import Callable, Mapping, Sequence
@@ -48,7 +49,7 @@ class Worker(Service[Context]):
         """Creates a worker for the given `queues`, or by default for all queues.
 
         When the worker is stopped, running attempts get `drain_time` seconds to finish. With
-        `capture_output`, anything that a handler prints or logs goes to its attempt's log.
+        `capture_output`, anything that a handler prints or logs also goes to its attempt's log.
         Without `share_loop`, `run` gives each attempt of an `async` handler its own event loop.
         With `cancel_tasks`, `run` cancels the asyncio tasks that a failed handler has started.
         With `keep_threads`, a thread and its thread-local state outlive even a failed attempt.
@@ -89,7 +90,39 @@ class Worker(Service[Context]):
 
         return register
 
-    def _work(self, concurrency: int, coroutines: Coroutines) -> None:
+    def run(
+        self, concurrency: int = 4, *, burst: bool = False, max_attempts: int | None = None
+    ) -> None:
+        """Runs handlers until `stop` is called or, in the main thread, until SIGTERM or SIGINT.
+
+        With `burst`, it also returns once the worker is idle and no execution is ready for it. With
+        `max_attempts`, it starts at most that many attempts, and returns when they have ended.
+
+        Waits for the cluster if it is unreachable. Raises `Error` if the cluster rejects the first session.
+        """
+        work = functools.partial(self._work, concurrency, burst=burst, max_attempts=max_attempts)
+        self._run_here(work)
+
+    async def serve(
+        self, concurrency: int = 4, *, burst: bool = False, max_attempts: int | None = None
+    ) -> None:
+        """Like `run`, but runs `async` handlers on the caller's event loop.
+
+        The worker drains when this task is cancelled. It also drains on SIGTERM, unless the
+        program has its own handler for that signal.
+        """
+        work = functools.partial(self._work, concurrency, burst=burst, max_attempts=max_attempts)
+        await self._serve(work)
+
+    def _work(
+        self,
+        concurrency: int,
+        coroutines: Coroutines,
+        burst: bool = False,
+        max_attempts: int | None = None,
+    ) -> None:
+        if max_attempts is not None and not (isinstance(max_attempts, int) and max_attempts >= 1):
+            raise ValueError(f"max_attempts must be 1 or more, or None, not {max_attempts!r}")
         if not self._handlers:
             raise ValueError('the worker has no handlers: add one with @worker.handler("NAME")')
         if not 1 <= concurrency <= 10_000:
@@ -109,6 +142,5 @@ class Worker(Service[Context]):
             records.install()
         capture = output.captured() if self._captures_output else contextlib.nullcontext()
         with capture, contextlib.closing(Threads(self._keeps_threads, self._exit_hooks)) as threads:
-            Loop(
-                self._nodes, hello, runner.perform, self._stops, threads, self._max_abandoned
-            ).run()
+            limits = self._max_abandoned, burst, max_attempts
+            Loop(self._nodes, hello, runner.perform, self._stops, threads, *limits).run()

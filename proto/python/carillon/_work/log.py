@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections import deque
+from collections.abc import Callable
 from typing import NamedTuple
 
 from .. import api
@@ -50,14 +51,19 @@ class Log:
         self._unended_size: dict[int, int] = {}
         self._to_skip: dict[int, int] = {}
         self._keys: dict[int, PrivateKeys] = {}
+        self._echoes: dict[int, Callable[[str], None] | None] = {}
         self._room = threading.Condition()
         self._chunks: deque[tuple[bytearray, int]] = deque()
         self._written = self._accepted = self._refused = 0
         self._is_closed = False
 
-    def write(self, text: str, stream: int) -> None:
-        """Buffers text until the line is complete, because a secret may be written in pieces."""
+    def write(self, text: str, stream: int, echo: Callable[[str], None] | None = None) -> None:
+        """Buffers text until the line is complete, because a secret may be written in pieces.
+
+        `echo` also receives the complete lines, after they have been masked.
+        """
         with self._writing:
+            self._echoes[stream] = echo
             if (self.overflow and not self._keeps_end) or self._is_closed:
                 self.overflow += len(text.encode(errors="replace"))
                 return
@@ -133,7 +139,10 @@ class Log:
         self._unended_size[stream] = 0
         text = "".join(self._unended.pop(stream, ())) + end
         keys = self._keys.setdefault(stream, PrivateKeys())
-        for line in self._masker.text(text, keys, is_cut).split("\n"):
+        text = self._masker.text(text, keys, is_cut)
+        if echo := self._echoes.get(stream):
+            echo(f"{text}\n")
+        for line in text.split("\n"):
             # A terminal shows only the last state of a line that is redrawn.
             line, start = line.rstrip("\r").rpartition("\r")[2], 0
             while start < max(1, len(line)):

@@ -55,9 +55,11 @@ class Loop:
         stops: queue.SimpleQueue[float],
         threads: Threads,
         max_abandoned: int,
+        burst: bool = False,
+        max_attempts: int | None = None,
     ) -> None:
         self._nodes, self._name, self._perform, self._stops = nodes, hello.name, perform, stops
-        self._session = Session(hello, self._start, self._note, max_abandoned)
+        self._session = Session(hello, self._start, self._note, max_abandoned, burst, max_attempts)
         self._threads = threads
         self._lock = threading.Lock()
         self._finished: deque[tuple[Attempt, api.WorkRequest]] = deque()
@@ -247,7 +249,7 @@ class Loop:
         except BaseException as error:
             self._failure = error
             return True, self._end
-        report = attempt.stop or end
+        report = attempt.overriding_stop(end.HasField("complete")) or end
         has_failed = report.HasField("fail") and report.fail.outcome in _FAILURES
         return has_failed, lambda: self._report(attempt, end)
 

@@ -1,4 +1,4 @@
-"""Sends what a handler prints to its attempt's log. In other output, secrets are masked."""
+"""Copies what a handler prints to its attempt's log. Secrets are also masked in the program's output."""
 
 from __future__ import annotations
 
@@ -48,10 +48,15 @@ class _Output:
         if attempt is None:
             self.original.write(without_secrets(text))
         elif attempt.end is None and formatted.get() is None:
-            attempt.write(text, self._stream)
+            attempt.write(text, self._stream, self._echo)
         else:
             self.original.write(attempt.masker.text(without_secrets(text)))
         return len(text)
+
+    def _echo(self, lines: str) -> None:
+        # The log has the lines, so a closed pipe or a narrow encoding must not fail the attempt.
+        with contextlib.suppress(OSError, ValueError):
+            self.original.write(without_secrets(lines))
 
     def writelines(self, lines: Iterable[str]) -> None:
         self.write("".join(lines))

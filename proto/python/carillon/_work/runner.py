@@ -13,11 +13,11 @@ from .. import _traces, api
 from .._calls import retried, run
 from .._context import Context
 from .._errors import Error
+from .._json import dumps_result
 from .._masking import Masker
 from .._method import Method, Request, Response
 from .._nodes import Nodes
 from .._service import Service
-from .._values import encode
 from . import output
 from .attempt import Attempt
 from .coroutines import Coroutines
@@ -58,7 +58,8 @@ class Runner:
             attempt.masker = Masker(secrets.values(), lease.masking)
             context = Context(attempt, secrets, self._children(attempt), self.host)
         except Exception as error:
-            return attempt.failure("FAILED", f"cannot start the handler: {error}", "NOT_STARTED")
+            why = f"cannot start the handler: {error}"
+            return attempt.stop or attempt.failure("FAILED", why, "NOT_STARTED")
         # Set the flag before checking `stop`, so that a started attempt is never reported as not started.
         attempt.has_started = True
         if attempt.stop is not None:
@@ -67,7 +68,7 @@ class Runner:
             output.current.set(attempt)
             if secrets:
                 output.with_secrets[attempt] = frozenset(secrets.values())
-        attempt.can_notice_stop = self.service._may_roll_back
+        attempt.may_roll_back = self.service._may_roll_back
         _traces.adopt(context.traceparent)
         end = self._call(function, types, context, attempt)
         output.with_secrets.pop(attempt, None)
@@ -92,6 +93,8 @@ class Runner:
                 end = stop
                 cls = TimeoutError if end.fail.outcome == api.Attempt.TIMEOUT else InterruptedError
                 raise cls(end.fail.error)
+            # The hooks now commit, even if the timeout comes meanwhile.
+            attempt.may_roll_back = False
             end = _completion(attempt, context, value, function)
             if end.HasField("fail"):
                 raise UnusableResult(end.fail.error)
@@ -119,7 +122,10 @@ class Runner:
             if attempt.signal.is_set():
                 cancel()
 
-        return self.coroutines.wait(awaitable, started)
+        def missed() -> None:
+            attempt.cancel_task = None
+
+        return self.coroutines.wait(awaitable, started, missed)
 
     def _secrets(self, attempt: Attempt) -> dict[str, bytes]:
         if not attempt.lease.secrets:
@@ -175,9 +181,12 @@ def _completion(
         return attempt.failure("FAILED", attempt.masker.text(place + problem), reason, final=True)
 
     try:
-        result = attempt.masker.json(encode(value, "the result"))
-    except (TypeError, ValueError, RecursionError) as error:
-        return wrong(str(error), "HANDLER_OUTPUT")
+        result, warning = dumps_result(value)
+        result = attempt.masker.json(result)
+    except Exception as error:  # A registered encoder may raise anything.
+        return wrong(f"the result cannot be encoded as JSON: {error}", "HANDLER_OUTPUT")
+    if warning:
+        attempt.write(f"{warning}\n", api.LogLine.STDERR)
     limit = min(attempt.lease.max_result_bytes or _DEFAULT_RESULT_BYTES, _MAX_REPORT_BYTES)
     if len(result) > limit:
         size = f"{limit} bytes" if limit % (1 << 20) else f"{limit >> 20} MiB"

@@ -5,11 +5,13 @@
 - A lease expires one time-to-live after the last message that the cluster has confirmed was *sent*.
 - An overdue heartbeat is repeated on another connection, because it may be waiting behind a large message.
 - A rejected completion waits or becomes a final failure, so the rejection never runs the handler again.
+- A `stop_error` makes the cluster wait for a timed-out handler, and precedes a report that may be late.
 """
 
 from __future__ import annotations
 
 import math
+import sys
 from collections import deque
 from collections.abc import Callable
 
@@ -18,7 +20,8 @@ from grpc import StatusCode
 from .. import api
 from .._errors import Error, error_of_item
 from .._values import seconds
-from .attempt import Attempt
+from .attempt import Attempt, report_of
+from .burst import Burst
 
 #: By default, this many handlers may outlive their attempts. Each further one occupies a slot.
 MAX_ABANDONED = 64
@@ -29,8 +32,6 @@ _MAX_BATCH_BYTES = 32 << 10
 _MIN_BYTES_PER_SECOND = 8000
 _DRAINING = "interrupted because the worker is draining"
 _LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL")
-#: From this machine version on, the cluster stops the timeout of an attempt whose report it has rejected.
-_WAITING_REPORTS_VERSION = 11
 _PASSING = (
     StatusCode.UNAVAILABLE,
     StatusCode.ABORTED,
@@ -52,6 +53,8 @@ class Session:
         start: Callable[[Attempt], None],
         warn: Callable[[str], None],
         max_abandoned: int = MAX_ABANDONED,
+        burst: bool = False,
+        max_attempts: int | None = None,
     ) -> None:
         self.is_open = False
         self.attempts: dict[int, Attempt] = {}
@@ -59,6 +62,8 @@ class Session:
         self.stop_time: float | None = None
         self._hello, self._start, self._warn = hello, start, warn
         self._max_abandoned = max_abandoned
+        self._burst = Burst() if burst else None
+        self._remaining_attempts = max_attempts or sys.maxsize
         self._id = ""
         self._machine_version = 0
         self._ttl = 10.0
@@ -110,6 +115,10 @@ class Session:
         if free != self._known_credit:
             self._known_credit = free
             requests.append(api.WorkRequest(last_grant=self._last_grant, credit={"count": free}))
+        if self._burst and free and not (self.attempts or self.running or self._outbox):
+            self._sequence += 1
+            if probe := self._burst.probe(self._id, self._sequence, now):
+                requests.append(probe)
         if now >= self._beat_time:
             self._beat_number += 1
             self._beats[self._beat_number], self._beat_time = now, now + self._ttl / 3
@@ -248,12 +257,13 @@ class Session:
             self._drain_time = math.inf
         still_held = {lease.token for lease in welcome.still_held}
         self._outbox.clear()
+        if self._burst:
+            self._burst.restart()
         for attempt in list(self.attempts.values()):
             if attempt.token not in still_held:
                 self._void(attempt, now)
-            elif attempt.change is not None:
-                attempt.retry_time = math.inf
-                self._outbox.append(attempt.change)
+            else:
+                self._resend(attempt, now)
         self.is_open, self._missed_welcomes = True, 0
         self._offer_capabilities(welcome)
 
@@ -271,12 +281,8 @@ class Session:
     def _free_slots(self) -> int:
         if self.stop_time is not None or len(self._changes) >= _MAX_UNANSWERED:
             return 0
-        return max(
-            0,
-            self._hello.capacity
-            - len(self._busy)
-            - max(0, len(self._abandoned) - self._max_abandoned),
-        )
+        used = len(self._busy) + max(0, len(self._abandoned) - self._max_abandoned)
+        return max(0, min(self._hello.capacity - used, self._remaining_attempts))
 
     # Attempts
 
@@ -302,37 +308,31 @@ class Session:
             self._drain_time = math.inf
         for attempt in list(self.attempts.values()):
             if attempt.change is None:
-                self._advance(attempt)
-            elif attempt.retry_time < math.inf and not self._may_wait(attempt, attempt.change, now):
-                self._settle(attempt, attempt.change, attempt.rejection)
-            elif now >= attempt.retry_time:
-                attempt.retry_time = math.inf
-                self._outbox.append(attempt.change)
-
-    def _may_wait(self, attempt: Attempt, change: api.WorkRequest, now: float) -> bool:
-        """Whether a rejected change can wait any longer without causing a finished handler to run again."""
-        if attempt.rejection is None or attempt.end is None or change.HasField("fail"):
-            return True
-        if attempt.late_stop is not None or (self.stop_time is not None and now >= self.stop_time):
-            return False
-        if change is attempt.end and self._machine_version >= _WAITING_REPORTS_VERSION:
-            return True
-        # A failure that arrives after the timeout counts as a timeout, which is retried.
-        timeout = seconds(attempt.lease.timeout) or math.inf
-        return now < attempt.start + timeout - min(timeout / 5, 5)
+                self._advance(attempt, now)
+            elif attempt.retry_time < math.inf:
+                is_leaving = self.stop_time is not None and now >= self.stop_time
+                if not attempt.may_wait(now, is_leaving, self._machine_version):
+                    self._settle(attempt, attempt.change, attempt.rejection, now)
+                elif now >= attempt.retry_time or attempt.owes_stop_error(now):
+                    self._resend(attempt, now)
+        # The last attempts get their full time, so the drain begins only when they have ended.
+        is_used_up = not (self._remaining_attempts or self.attempts or self.running)
+        if self.stop_time is None and (is_used_up or (self._burst and self._burst.is_over)):
+            self.stop(now, now)
 
     def _lease(self, lease: api.Lease, now: float) -> None:
         if lease.grant <= self._last_grant or lease.token in self.attempts:
             return
         self._last_grant, self._known_credit = lease.grant, max(0, self._known_credit - 1)
         attempt = self.attempts[lease.token] = Attempt(lease, self._id, now)
-        if self.stop_time is not None or now >= self._lease_end:
-            why = (
-                "the worker's lease expired before the attempt could start"
-                if self.stop_time is None
-                else _DRAINING
-            )
+        if self._burst:
+            self._burst.restart()
+        is_draining = self.stop_time is not None or not self._remaining_attempts
+        if is_draining or now >= self._lease_end:
+            expired = "the worker's lease expired before the attempt could start"
+            why = _DRAINING if is_draining else expired
             return self._conclude(attempt, attempt.failure("INTERRUPTED", why, "NOT_STARTED"), now)
+        self._remaining_attempts -= 1
         self.running.add(attempt)
         self._busy.add(attempt)
         try:
@@ -341,24 +341,23 @@ class Session:
             self._conclude(attempt, attempt.failure("FAILED", str(error), "NOT_STARTED"), now)
 
     def _check_time(self, attempt: Attempt, now: float) -> None:
-        lease = attempt.lease
-        if attempt.activity != attempt.seen_activity or (attempt.log and attempt.log.backlog):
-            attempt.seen_activity, attempt.activity_time = attempt.activity, now
-        timeout, patience = seconds(lease.timeout), seconds(lease.progress_timeout)
-        stop, grace = attempt.log_failure(), attempt.grace
-        if now >= self._lease_end + seconds(lease.without_contact):
-            why = "interrupted because the worker could not renew its lease in time"
-            stop = attempt.failure("INTERRUPTED", why, "LEASE_LOST")
-        elif timeout and now >= attempt.start + timeout:
-            stop = attempt.failure("TIMEOUT", f"timed out after {timeout:g} s")
-        elif patience and now >= attempt.activity_time + patience:
-            stop = attempt.failure(
-                "TIMEOUT", f"no output or progress for {patience:g} s", "NO_PROGRESS"
-            )
-        elif now >= self._drain_time or (self.stop_time is not None and now >= self.stop_time):
-            stop = attempt.failure("INTERRUPTED", _DRAINING, "DRAIN")
+        lease, stop = attempt.lease, None
+        # A timed-out handler is awaited through an outage, because its lease may turn out to be valid.
+        if attempt.overrun_time == math.inf:
+            stop = attempt.exceeded_limit(now)
+            if now >= self._lease_end + seconds(lease.without_contact):
+                why = "interrupted because the worker could not renew its lease in time"
+                stop = attempt.failure("INTERRUPTED", why, "LEASE_LOST")
         if stop is not None:
-            self._signal(attempt, stop, now + grace)
+            attempt.interrupt(stop, now + attempt.grace)
+        if now >= self._drain_time or (self.stop_time is not None and now >= self.stop_time):
+            stop = attempt.failure("INTERRUPTED", _DRAINING, "DRAIN")
+            attempt.interrupt(stop, now + attempt.grace)
+        if attempt.begin_overrun(now):
+            self._warn(
+                f"execution {lease.execution} ({lease.job}): {attempt.stop_error}; "
+                f"waiting up to {attempt.max_overrun:g} s for it to end"
+            )
         if attempt.stop is not None and now >= attempt.abandon_time:
             self._abandoned.add(attempt)
             self._warn(
@@ -374,27 +373,11 @@ class Session:
         if cancel.void:
             return self._void(attempt, now)
         if cancel.reason == "timeout":
-            stop = attempt.failure("TIMEOUT", "timed out")
+            stop = attempt.timeout_report()
         else:
             stop = attempt.failure("CANCELLED", cancel.reason, "CANCELLED")
-        if attempt.end is not None:
-            attempt.late_stop = stop
-        self._signal(
-            attempt,
-            stop,
-            now + (seconds(cancel.grace) if cancel.HasField("grace") else attempt.grace),
-        )
-
-    def _signal(self, attempt: Attempt, stop: api.WorkRequest, abandon_time: float) -> None:
-        """Asks the handler to stop. Only the first cause is reported."""
-        attempt.abandon_time = min(attempt.abandon_time, abandon_time)
-        if attempt.stop is None and attempt.end is None:
-            attempt.stop = stop
-            attempt.signal.set()
-            if not attempt.has_started and stop.fail.outcome == api.Attempt.INTERRUPTED:
-                stop.fail.reason = "NOT_STARTED"
-            if attempt.cancel_task:
-                attempt.cancel_task()
+        grace = seconds(cancel.grace) if cancel.HasField("grace") else attempt.grace
+        attempt.interrupt(stop, now + grace)
 
     def _void(self, attempt: Attempt, now: float) -> None:
         """Drops an attempt whose lease this worker has lost, without reporting anything."""
@@ -407,9 +390,7 @@ class Session:
             self._warn(
                 f"lost the lease of execution {attempt.lease.execution}; asking its handler to stop"
             )
-            self._signal(
-                attempt, attempt.failure("LOST", "the lease was lost"), now + attempt.grace
-            )
+            attempt.interrupt(attempt.failure("LOST", "the lease was lost"), now + attempt.grace)
         else:
             self._busy.discard(attempt)
 
@@ -419,45 +400,41 @@ class Session:
         if attempt.log:
             attempt.log.close()
         if attempt.token in self.attempts:
-            duration = _report(end).duration
+            duration = report_of(end).duration
             duration.seconds, duration.nanos = divmod(
                 int((now - attempt.start) * 1e6) * 1000, 10**9
             )
-            self._advance(attempt)
+            self._advance(attempt, now)
         else:
             self._busy.discard(attempt)
 
     # Changes
 
-    def _advance(self, attempt: Attempt, may_report_progress: bool = True) -> None:
-        if attempt.change is not None:
+    def _advance(self, attempt: Attempt, now: float, may_report_progress: bool = True) -> None:
+        change = attempt.next_change(now, may_report_progress) if attempt.change is None else None
+        if change is None:
             return
-        progress = attempt.progress
-        if may_report_progress and progress and progress != attempt.sent_progress:
-            attempt.sent_progress = progress
-            report = api.ProgressReport(
-                execution=attempt.lease.execution,
-                token=attempt.token,
-                percent=progress[0],
-                message=progress[1],
-            )
-            change = api.WorkRequest(progress=report)
-        elif attempt.log and (chunk := attempt.log.take()):
-            change = api.WorkRequest(log=chunk)
-        elif attempt.end is not None:
-            change = attempt.end
+        if change is attempt.end:
             self._busy.discard(attempt)
-            if attempt.log:
-                attempt.log.count(_report(change))
-        else:
-            return
         self._sequence += 1
         change.sequence, attempt.change = self._sequence, change
         self._changes[self._sequence] = attempt
         self._outbox.append(change)
 
+    def _resend(self, attempt: Attempt, now: float) -> None:
+        attempt.retry_time = math.inf
+        if attempt.change is not None and attempt.owes_stop_error(now):
+            del self._changes[attempt.change.sequence]
+            attempt.postponed, attempt.change, attempt.rejection = attempt.change, None, None
+            self._advance(attempt, now)
+        elif attempt.change is not None:
+            self._outbox.append(attempt.change)
+
     def _answered(self, sequence: int, error: Error | None, now: float) -> None:
         self._sent.discard(sequence)
+        if self._burst and sequence == self._burst.sequence:
+            pause = (error.retry_after or 0.2) if error and error.code in _PASSING else 0
+            self._burst.answered(pause, now)
         attempt = self._changes.get(sequence)
         if attempt is None or attempt.change is None:
             return
@@ -479,9 +456,11 @@ class Session:
                 # After any other error, the change may have taken effect.
                 attempt.rejection = error if is_full else None
                 return
-        self._settle(attempt, change, error)
+        self._settle(attempt, change, error, now)
 
-    def _settle(self, attempt: Attempt, change: api.WorkRequest, error: Error | None) -> None:
+    def _settle(
+        self, attempt: Attempt, change: api.WorkRequest, error: Error | None, now: float
+    ) -> None:
         """Continues after a change was accepted, or after it was given up because of `error`."""
         del self._changes[change.sequence]
         attempt.change, attempt.rejection, attempt.retry_time = None, None, math.inf
@@ -491,14 +470,10 @@ class Session:
             if reduced is None:
                 del self.attempts[attempt.token]
                 return
-            _report(reduced).CopyFrom(_report(change))
+            report_of(reduced).CopyFrom(report_of(change))
             attempt.end = reduced
         elif attempt.log and is_log:
             attempt.log.answered(change.log, error is None)
         # Progress reports and log chunks alternate. A partly filled chunk waits for the next tick.
         if attempt.end is not None or not is_log or (attempt.log and attempt.log.backlog > 1):
-            self._advance(attempt, may_report_progress=is_log or attempt.end is not None)
-
-
-def _report(end: api.WorkRequest) -> api.AttemptReport:
-    return end.fail.report if end.HasField("fail") else end.complete.report
+            self._advance(attempt, now, may_report_progress=is_log or attempt.end is not None)
