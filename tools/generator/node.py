@@ -1,8 +1,10 @@
 """Generates proto/node/api: the schema that the Node.js package encodes by, and its TypeScript types."""
 
 import json
+import re
 from collections.abc import Iterator
 
+import short_forms
 from model import Enum, Field, File, Message
 
 SOURCES = ("carillon.v1", "google.rpc", "google.protobuf")
@@ -26,19 +28,34 @@ TYPES = {
     "json": ("any", "unknown"),
     "map": ("Record<string, string>", "Record<string, string>"),
     "Duration": ("number", "Duration"),
-    "Timestamp": ("Date", "Date"),
+    "Timestamp": ("Date", "Date | string"),
 }
-ATTEMPT_ALIASES = {"retries": "retry.retries", "timeout": "timeouts.attempt"}
-# For each message, short names and the paths of the fields that they stand for.
+
+
+def camel_case(name: str) -> str:
+    return re.sub("_(.)", lambda found: found[1].upper(), name)
+
+
 ALIASES = {
-    "Job": {**ATTEMPT_ALIASES, "timezone": "zone"},
-    "EnqueueRequest": {**ATTEMPT_ALIASES, "notBefore": "notBeforeTime"},
-    "EventDraft": {"notBefore": "notBeforeTime"},
+    message: {camel_case(key): camel_case(path) for key, path in keys.items()}
+    for message, keys in short_forms.ALIASES.items()
 }
-# The field that is meant if a single value stands in place of a message.
-MAIN_FIELDS = {"Concurrency": "limit", "SecretReference": "name"}
+MAIN_FIELDS = short_forms.MAIN_FIELDS
+SHORT_TYPES = {camel_case(name): types[1] for name, types in short_forms.TYPES.items()}
 # The options that users write most often, whose comments an editor should show.
 DOCUMENTED = {*ALIASES, "Consumer", "RetryPolicy", "Timeouts", "Concurrency", "Deduplication"}
+# The enums that only the package itself sends.
+INTERNAL_ENUMS = {"Attempt_Outcome"}
+SHORT_VALUES = [
+    'type DurationPart = `${number}${"us" | "ms" | "s" | "m" | "min" | "h" | "d" | "w"}`;',
+    '/** A number of seconds, or a text such as "500ms", "10m" or "1h30m". */',
+    "export type Duration = number | DurationPart | `${DurationPart}${DurationPart}${string}`;",
+    '/** A number of bytes, or a text such as "512MiB". */',
+    'export type Size = number | `${number}${"B" | `${"K" | "M" | "G" | "T"}${"" | "iB"}`}`;',
+    "type Dashed<T> = T extends `${infer First}_${infer Rest}` ? `${First}-${Dashed<Rest>}` : T;",
+    '/** A value of an enum, such as "BUFFER_ONE", "buffer_one" or "buffer-one". */',
+    "export type Choice<T extends string> = T | Lowercase<T> | Dashed<Lowercase<T>>;",
+]
 
 
 def short(full_name: str) -> str:
@@ -112,6 +129,12 @@ class API:
             name = f"{kind}Input"
             if kind in MAIN_FIELDS:
                 name += " | " + self.type_of(self.fields(kind)[MAIN_FIELDS[kind]], True)
+            if kind in SHORT_TYPES:
+                name += " | " + SHORT_TYPES[kind]
+        elif kind in self.enums and is_input and kind not in INTERNAL_ENUMS:
+            name = f"Choice<{kind}>"
+        elif field.is_size and is_input:
+            name = "Size"
         else:
             name = kind if field.type_name else "number"
         if self.label(field) == "repeated":
@@ -128,11 +151,11 @@ class API:
                 if field.is_output_only:
                     continue
                 yield "\n  /** " + " ".join(field.docs).replace("*/", "*\\/") + " */"
-            yield f"{key}?: {self.type_of(field, True)};"
+            forms = self.type_of(field, True), SHORT_TYPES.get(f"{message}.{key}")
+            yield f"{key}?: {' | '.join(filter(None, forms))};"
 
     def types(self) -> Iterator[str]:
-        yield '/** A number of seconds, or a number with a unit, such as "500ms" or "10m". */'
-        yield 'export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;'
+        yield from SHORT_VALUES
         for name, enum in self.enums.items():
             yield f"export type {name} = {' | '.join(json.dumps(one[0]) for one in enum.values)};"
         for name in (one for one in self.messages if one not in TYPES):

@@ -6,8 +6,10 @@ stubs that were generated from any version of proto/, and do not need googleapis
 
 import base64
 import keyword
+import pprint
 import textwrap
 
+import short_forms
 from model import BOOL, BYTES, ENUM, MESSAGE, STRING
 from wire import LENGTH, encoded, every, parse
 
@@ -41,13 +43,10 @@ KEYWORDS = {
     "EventDraft": {"name", "payload", "key"},
     "ListExecutionsRequest": {"filter"},
 }
-# The values that the library's `_messages.py` accepts in place of a message.
-SHORTHANDS = {
-    "Duration": "float | _datetime.timedelta | dict[str, int]",
-    "Timestamp": "_datetime.datetime | dict[str, int]",
-    "Concurrency": "int",
-    "EventFilter": "str",
-    "SecretReference": "str",
+# The values that the library accepts in place of a duration and a time.
+TIMES = {
+    "Duration": "float | str | _datetime.timedelta | dict[str, int]",
+    "Timestamp": "_datetime.datetime | str | dict[str, int]",
 }
 
 
@@ -163,21 +162,34 @@ def dictionary_name(full_name):
     return class_name(full_name, "").replace(".", "") + "Fields"
 
 
+def short_type(name):
+    return short_forms.TYPES.get(name, [None])[0]
+
+
+def field_at(message, path, messages):
+    name, _, rest = path.partition(".")
+    field = next(one for one in message.fields if one.name == name)
+    return field_at(messages[field.type_name], rest, messages) if rest else field
+
+
 def keyword_type(field, messages, needed):
     """Returns the type of a keyword argument, and appends the messages that it uses to `needed`."""
     inner = messages.get(field.type_name)
     if inner and inner.is_map_entry:
         return f"_t.Mapping[str, {keyword_type(inner.fields[1], messages, needed)}]"
     if field.type == MESSAGE:
-        forms = [
-            class_name(field.type_name, "_api."),
-            SHORTHANDS.get(field.type_name.split(".")[-1]),
-        ]
+        name = field.type_name.split(".")[-1]
+        forms = [class_name(field.type_name, "_api."), TIMES.get(name), short_type(name)]
+        if name in short_forms.MAIN_FIELDS:
+            main = field_at(inner, short_forms.MAIN_FIELDS[name], messages)
+            forms.append(keyword_type(main, messages, needed))
         if inner:
             forms.append(dictionary_name(inner.full_name))
             if inner not in needed:
                 needed.append(inner)
         taken = " | ".join(filter(None, forms))
+    elif field.is_size:
+        taken = "int | str"
     else:
         taken = {**SCALARS, BYTES: "_t.Any", ENUM: "int | str"}.get(field.type, "int")
     return f"_t.Iterable[{taken}]" if field.is_repeated else taken
@@ -192,9 +204,13 @@ def keywords(files):
 
     def declaration(name, message, omitted=()):
         yield f'{name} = _t.TypedDict("{name}", {{'
-        for field in message.fields:
-            if not (field.is_deprecated or field.is_output_only or field.name in omitted):
-                yield f'    "{field.name}": "{keyword_type(field, messages, needed)} | None",'
+        fields = {field.name: field for field in message.fields}
+        for key, path in short_forms.ALIASES.get(message.name, {}).items():
+            fields[key] = field_at(message, path, messages)
+        for key, field in fields.items():
+            if not (field.is_deprecated or field.is_output_only or key in omitted):
+                forms = keyword_type(field, messages, needed), short_type(f"{message.name}.{key}")
+                yield f'    "{key}": "{" | ".join(filter(None, forms))} | None",'
         yield "}, total=False)"
 
     yield from HEAD
@@ -209,10 +225,19 @@ def keywords(files):
         yield from declaration(dictionary_name(message.full_name), message)
 
 
+def tables():
+    yield HEAD[0]
+    yield '"""The short keys of messages, and the fields that a single value stands for."""'
+    for name in "ALIASES", "MAIN_FIELDS":
+        table = pprint.pformat(getattr(short_forms, name), width=100, sort_dicts=False)
+        yield f"{name} = (\n{table}\n)"
+
+
 def outputs(files):
     files = [file for file in files if file.package in SOURCES]
     return {
         "proto/python/carillon/api/__init__.py": "\n".join(module(files)) + "\n",
         "proto/python/carillon/api/__init__.pyi": "\n".join(stubs(files)) + "\n",
         "proto/python/carillon/api/fields.pyi": "\n".join(keywords(files)) + "\n",
+        "proto/python/carillon/api/short_forms.py": "\n".join(tables()) + "\n",
     }

@@ -147,7 +147,7 @@ class Values(unittest.TestCase):
             ({"attempts": 1}, "did you mean 'retries', which does not count the first"),
             ({"workers": 1}, "unknown option 'workers'$"),
             ({"retry": 3}, "retry must be a dict"),
-            ({"timeout": "5m"}, "invalid timeout '5m'.*timedelta"),
+            ({"timeout": "5"}, "invalid timeout '5'.*timedelta"),
             ({"timeout": float("inf")}, "invalid timeout inf"),
             ({"retries": -1}, "invalid retries -1"),
             ({"retries": 1, "retry": {"retries": 2}}, "pass only one"),

@@ -1,6 +1,12 @@
 // Made by tools/generate; do not edit.
-/** A number of seconds, or a number with a unit, such as "500ms" or "10m". */
-export type Duration = number | `${number}${"ms" | "s" | "m" | "h" | "d"}`;
+type DurationPart = `${number}${"us" | "ms" | "s" | "m" | "min" | "h" | "d" | "w"}`;
+/** A number of seconds, or a text such as "500ms", "10m" or "1h30m". */
+export type Duration = number | DurationPart | `${DurationPart}${DurationPart}${string}`;
+/** A number of bytes, or a text such as "512MiB". */
+export type Size = number | `${number}${"B" | `${"K" | "M" | "G" | "T"}${"" | "iB"}`}`;
+type Dashed<T> = T extends `${infer First}_${infer Rest}` ? `${First}-${Dashed<Rest>}` : T;
+/** A value of an enum, such as "BUFFER_ONE", "buffer_one" or "buffer-one". */
+export type Choice<T extends string> = T | Lowercase<T> | Dashed<Lowercase<T>>;
 export type Access_Role = "ROLE_UNSPECIFIED" | "VIEWER" | "OPERATOR" | "PUBLISHER" | "WORKER" | "ADMIN" | "ANYONE" | "RUNNER" | "BACKUP" | "SYNCER" | "APPROVER" | "REPORTER";
 export type Warning_Code = "CODE_UNSPECIFIED" | "FIELD_WITHOUT_EFFECT" | "WINDOWS_LINE_ENDINGS" | "UNKNOWN_ZONE" | "SECRET_UNAVAILABLE" | "HANDLER_NOT_IN_BUNDLE" | "HANDLER_INVALID" | "HANDLER_NOT_CALLED" | "HANDLER_NOT_CHECKED" | "NO_MAIL_DOMAIN" | "NOTIFICATIONS_BLOCKED" | "NO_WORKER" | "MODULE_DISABLED" | "JOB_DELETED" | "MODULE_OUT_OF_SYNC" | "ENABLED_BY_OMISSION" | "SCHEDULE_DELETED_BY_OMISSION" | "PLACEMENT_CHANGED" | "OWNER_CHANGED" | "MORE_WARNINGS" | "SCHEDULES_NOT_RESTORED" | "CLOCK_JUMPED" | "CLUSTER_TIME_AHEAD" | "WORKER_FAILED" | "MEMBER_NOT_REPORTING" | "MEMBER_SILENT" | "MEMBER_UNREACHABLE" | "CLUSTER_HELD" | "UPGRADE_INCOMPLETE" | "STATE_DISPUTED" | "CERTIFICATE_VALIDITY" | "CERTIFICATE_FILES" | "PLAINTEXT_ALLOWED" | "SECRET_KEY_UNAVAILABLE" | "NODE_WORKER_FAILED" | "ADMIN_TOKEN_EXPIRING" | "HEARTBEAT_FAILING" | "WORKER_IDLE" | "WORKERS_SILENT" | "WORKERS_ON_ABSENT_HOSTS" | "WORKERS_DRAINING" | "IDEMPOTENCY_KEYS_HIGH" | "STEP_JOB_MISSING" | "OVERLOADED" | "NO_PROGRESS" | "MEMBER_IMPAIRED" | "SLOW_SYNCS" | "UNDONE_BY_SYNC" | "RISKY_DEFAULT" | "EDITION_REMOVED" | "HOSTS_OMITTED" | "HOSTS_DIFFER" | "REBOOT_NOT_EXPECTED" | "TEAM_SYNC_FAILED" | "STOP_UNDONE" | "MEMBER_MOVED" | "WORK_ORPHANED";
 export type RetryPolicy_Backoff = "BACKOFF_UNSPECIFIED" | "FIXED" | "EXPONENTIAL";
@@ -65,22 +71,22 @@ export interface SelectionInput { filter?: string; ids?: ReadonlyArray<string>; 
 export interface Count { name: string; count: number; }
 export interface CountInput { name?: string; count?: number; }
 export interface Warning { code: Warning_Code; subjects: string[]; message: string; }
-export interface WarningInput { code?: Warning_Code; subjects?: ReadonlyArray<string>; message?: string; }
+export interface WarningInput { code?: Choice<Warning_Code>; subjects?: ReadonlyArray<string>; message?: string; }
 export interface ListNote { stoppedEarly: boolean; scanned: number; }
 export interface ListNoteInput { stoppedEarly?: boolean; scanned?: number; }
 export interface TimeRange { startTime?: Date; endTime?: Date; }
-export interface TimeRangeInput { startTime?: Date; endTime?: Date; }
+export interface TimeRangeInput { startTime?: Date | string; endTime?: Date | string; }
 export interface RetryPolicy { retries?: number; backoff: RetryPolicy_Backoff; delay?: number; maxDelay?: number; jitterPercent: number; multiplierPermille: number; lostLimit: number; finalExitCodes: number[]; onLost: RetryPolicy_OnLost; }
 export interface RetryPolicyInput {
   /**  */ retries?: number;
-  /** Whether the delay between attempts grows or stays fixed. Default: `exponential`. */ backoff?: RetryPolicy_Backoff;
+  /** Whether the delay between attempts grows or stays fixed. Default: `exponential`. */ backoff?: Choice<RetryPolicy_Backoff>;
   /** The delay before the first retry. Default: 1s. */ delay?: Duration;
   /** The maximum delay between attempts. Default: 5m. */ maxDelay?: Duration;
   /** The random variation of each retry delay, from 0 to 100 percent. Default: 20.  In an API request that sets `backoff`, `delay` or `max_delay`, an absent value means no jitter. */ jitterPercent?: number;
   /** The multiplier for exponential backoff in thousandths, from 1000 to 100000; 2000 doubles each delay. Default: 2000. */ multiplierPermille?: number;
   /** Fail the execution after this many attempts in a row (1 to 100) have lost their worker or run out of memory. Default: 3.  Such attempts end as LOST or MEMORY. The execution then fails with the reason POISONED. Unless the limit is 1, an execution that is lost together with others gets up to two more attempts. */ lostLimit?: number;
   /** Exit codes from 1 to 255 after which the execution is not retried. */ finalExitCodes?: ReadonlyArray<number>;
-  /** Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.  Such attempts end as LOST, INTERRUPTED or MEMORY. */ onLost?: RetryPolicy_OnLost; }
+  /** Whether to start another attempt or fail the execution when an attempt loses its worker, is interrupted or runs out of memory. Default: `repeat`.  Such attempts end as LOST, INTERRUPTED or MEMORY. */ onLost?: Choice<RetryPolicy_OnLost>; }
 export interface Timeouts { attempt?: number; total?: number; progress?: number; startWithin?: number; finishWithin?: number; killGrace?: number; withoutContact?: number; maxOverrun?: number; }
 export interface TimeoutsInput {
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ attempt?: Duration;
@@ -100,23 +106,33 @@ export interface RateLimit { permits: number; period?: number; burst: number; ke
 export interface RateLimitInput { permits?: number; period?: Duration; burst?: number; keyPointer?: string; }
 export interface Deduplication { conflict: Deduplication_Conflict; keyPointer: string; window?: number; }
 export interface DeduplicationInput {
-  /** What happens to a new execution when an earlier execution still holds the same deduplication key. Default: `keep`. */ conflict?: Deduplication_Conflict;
+  /** What happens to a new execution when an earlier execution still holds the same deduplication key. Default: `keep`. */ conflict?: Choice<Deduplication_Conflict>;
   /** A JSON pointer to the deduplication key in the payload, such as /host. Default: one key for the whole job.  A `dedup_key` in the request takes precedence. */ keyPointer?: string;
   /** The time window, at most 31 days, for handling duplicates with `throttle` or `debounce`. Both require a window. */ window?: Duration; }
 export interface Placement { required: string; preferred: string; }
 export interface PlacementInput { required?: string; preferred?: string; }
 export interface Target { mode: Target_Mode; count: number; wave: number; wavePause?: number; stopAfter: number; waitForHost?: number; seenWithin?: number; wavePercent: number; canary: number; }
-export interface TargetInput { mode?: Target_Mode; count?: number; wave?: number; wavePause?: Duration; stopAfter?: number; waitForHost?: Duration; seenWithin?: Duration; wavePercent?: number; canary?: number; }
+export interface TargetInput { mode?: Choice<Target_Mode>; count?: number; wave?: number | `${number}%`; wavePause?: Duration; stopAfter?: number; waitForHost?: Duration; seenWithin?: Duration; wavePercent?: number; canary?: number; }
 export interface PoolClaim { pool: string; units: number; }
 export interface PoolClaimInput { pool?: string; units?: number; }
 export interface ResourceLimits { memoryBytes: number; cpuTime?: number; processes: number; openFiles: number; fileBytes: number; scratchBytes: number; cpuPermille: number; network: boolean; strict: boolean; }
-export interface ResourceLimitsInput { memoryBytes?: number; cpuTime?: Duration; processes?: number; openFiles?: number; fileBytes?: number; scratchBytes?: number; cpuPermille?: number; network?: boolean; strict?: boolean; }
+export interface ResourceLimitsInput {
+  /** The maximum memory of all processes of an attempt, such as 512MiB. An attempt that exceeds it is killed. */ memoryBytes?: Size;
+  /** The maximum CPU time of each process of an attempt, such as 90s. */ cpuTime?: Duration;
+  /** The maximum number of processes and threads of an attempt. Default: 256. */ processes?: number;
+  /** The maximum number of open files of each process. Default: 1024. */ openFiles?: number;
+  /** The maximum size of a file that an attempt writes. Default: 1GiB for a handler, and no limit for a command. */ fileBytes?: Size;
+  /** The maximum size of an attempt's scratch directory. */ scratchBytes?: Size;
+  /** The maximum CPU use of an attempt, where 1000 is one core and 500 is half a core. */ cpuPermille?: number;
+  /** Give a sandboxed job access to the host's network. A job without a sandbox always has access. */ network?: boolean;
+  /** Run only on hosts that can enforce all of the job's resource limits. */ strict?: boolean;
+  /** The maximum CPU time of each process of an attempt, such as 90s. */ cpuMilliseconds?: Duration; }
 export interface Approval { by: Access_Role; notSelf: boolean; expiresAfter?: number; approvers: string[]; notEditor: boolean; }
-export interface ApprovalInput { by?: Access_Role; notSelf?: boolean; expiresAfter?: Duration; approvers?: ReadonlyArray<string>; notEditor?: boolean; }
+export interface ApprovalInput { by?: Choice<Access_Role>; notSelf?: boolean; expiresAfter?: Duration; approvers?: ReadonlyArray<string>; notEditor?: boolean; }
 export interface Retention { completed?: Retention_Rule; failed?: Retention_Rule; cancelled?: Retention_Rule; keepLast?: number; }
 export interface RetentionInput { completed?: Retention_RuleInput; failed?: Retention_RuleInput; cancelled?: Retention_RuleInput; keepLast?: number; }
 export interface Retention_Rule { age?: number; count: number; bytes: number; }
-export interface Retention_RuleInput { age?: Duration; count?: number; bytes?: number; }
+export interface Retention_RuleInput { age?: Duration; count?: number; bytes?: Size; }
 export interface SecretReference { name: string; environment?: string; descriptor?: number; file?: string; }
 export interface SecretReferenceInput { name?: string; environment?: string; descriptor?: number; file?: string; }
 export interface Isolation {  }
@@ -124,13 +140,18 @@ export interface IsolationInput {  }
 export interface MaskingPolicy { defaults?: boolean; rules: string[]; }
 export interface MaskingPolicyInput { defaults?: boolean; rules?: ReadonlyArray<string>; }
 export interface NotifyPolicy { to: string[]; on: NotifyPolicy_Kind[]; longerThan?: number; startWithin?: number; successWithin?: number; remindEvery?: number; afterFailures: number; once: boolean; stoppedFor?: number; ignoreDisabled: boolean; }
-export interface NotifyPolicyInput { to?: ReadonlyArray<string>; on?: ReadonlyArray<NotifyPolicy_Kind>; longerThan?: Duration; startWithin?: Duration; successWithin?: Duration; remindEvery?: Duration; afterFailures?: number; once?: boolean; stoppedFor?: Duration; ignoreDisabled?: boolean; }
+export interface NotifyPolicyInput { to?: ReadonlyArray<string>; on?: ReadonlyArray<Choice<NotifyPolicy_Kind>>; longerThan?: Duration; startWithin?: Duration; successWithin?: Duration; remindEvery?: Duration; afterFailures?: number; once?: boolean; stoppedFor?: Duration; ignoreDisabled?: boolean; }
 export interface JobHealth { state: JobHealth_State; reason: JobHealth_Reason; message: string; nextStep: string; sinceTime?: Date; execution: string; host: string; count: number; limit?: number; usualDuration?: number; detail: string; step: string; cause: string; subject: string; watched: boolean; }
-export interface JobHealthInput { state?: JobHealth_State; reason?: JobHealth_Reason; message?: string; nextStep?: string; sinceTime?: Date; execution?: string; host?: string; count?: number; limit?: Duration; usualDuration?: Duration; detail?: string; step?: string; cause?: string; subject?: string; watched?: boolean; }
+export interface JobHealthInput { state?: Choice<JobHealth_State>; reason?: Choice<JobHealth_Reason>; message?: string; nextStep?: string; sinceTime?: Date | string; execution?: string; host?: string; count?: number; limit?: Duration; usualDuration?: Duration; detail?: string; step?: string; cause?: string; subject?: string; watched?: boolean; }
 export interface LogPolicy { limitBytes: number; overflow: LogPolicy_Overflow; }
-export interface LogPolicyInput { limitBytes?: number; overflow?: LogPolicy_Overflow; }
+export interface LogPolicyInput { limitBytes?: Size; overflow?: Choice<LogPolicy_Overflow>; }
 export interface ExclusionWindow { cron: string; span?: number; zone: string; note: string; }
-export interface ExclusionWindowInput { cron?: string; span?: Duration; zone?: string; note?: string; }
+export interface ExclusionWindowInput {
+  /** A cron expression for the times at which the window begins. */ cron?: string;
+  /** The duration of the window in elapsed time, from 1 second to 366 days. */ span?: Duration;
+  /** The IANA time zone of `cron`. The default is the zone of the calendar or schedule, and UTC for a queue. */ zone?: string;
+  /** A note that explains the window. */ note?: string;
+  /** The IANA time zone of `cron`. The default is the zone of the calendar or schedule, and UTC for a queue. */ timezone?: string; }
 export interface TraceContext { traceparent: string; }
 export interface TraceContextInput { traceparent?: string; }
 export interface EventDraft { name: string; payload?: any; contentType: string; source: string; key: string; headers: Record<string, string>; notBeforeTime?: Date; causation: string; correlation: string; }
@@ -141,10 +162,10 @@ export interface EventDraftInput {
   /** The system that the event comes from. */ source?: string;
   /** The entity that the event is about. Ordering and coalescing use this key. */ key?: string;
   /** Additional metadata, which filters can match. */ headers?: Record<string, string>;
-  /** Delays the event: it is not published before this time, which may be up to 366 days ahead. */ notBeforeTime?: Date;
+  /** Delays the event: it is not published before this time, which may be up to 366 days ahead. */ notBeforeTime?: Date | string;
   /** The ID of the event or execution that caused this event. */ causation?: string;
   /** The ID of the event or execution at the root of the chain of causes. */ correlation?: string;
-  /** Delays the event: it is not published before this time, which may be up to 366 days ahead. */ notBefore?: Date; }
+  /** Delays the event: it is not published before this time, which may be up to 366 days ahead. */ notBefore?: Date | string; }
 export interface ItemError { code: number; reason: string; message: string; field: string; retryAfter?: number; }
 export interface ItemErrorInput { code?: number; reason?: string; message?: string; field?: string; retryAfter?: Duration; }
 export interface FieldChange { field: string; before: string; after: string; }
@@ -154,7 +175,7 @@ export interface EmptyInput {  }
 export interface FieldMask { paths: string[]; }
 export interface FieldMaskInput { paths?: ReadonlyArray<string>; }
 export interface Token { id: string; principal: string; expireTime?: Date; subject: string; previousExpireTime?: Date; parent: string; fixedExpiry: boolean; renewable: boolean; renewTime?: Date; displayName: string; createTime?: Date; creator: string; }
-export interface TokenInput { id?: string; principal?: string; expireTime?: Date; subject?: string; previousExpireTime?: Date; parent?: string; fixedExpiry?: boolean; renewable?: boolean; renewTime?: Date; displayName?: string; createTime?: Date; creator?: string; }
+export interface TokenInput { id?: string; principal?: string; expireTime?: Date | string; subject?: string; previousExpireTime?: Date | string; parent?: string; fixedExpiry?: boolean; renewable?: boolean; renewTime?: Date | string; displayName?: string; createTime?: Date | string; creator?: string; }
 export interface CreateTokenRequest { token?: Token; lifetime?: number; secretHash: Uint8Array; binding?: Binding; }
 export interface CreateTokenRequestInput { token?: TokenInput; lifetime?: Duration; secretHash?: Uint8Array; binding?: BindingInput; }
 export interface CreateTokenResponse { token?: Token; binding?: Binding; }
@@ -168,7 +189,7 @@ export interface RotateTokenRequestInput { token?: string; overlap?: Duration; l
 export interface RevokeTokenRequest { token: string; principal: string; }
 export interface RevokeTokenRequestInput { token?: string; principal?: string; }
 export interface Binding { name: string; id: string; version: number; principal: string; role: Access_Role; modules: string[]; names: string[]; queues: string[]; quota?: Binding_Quota; owner: string; team: string; createTime?: Date; updateTime?: Date; creator: string; }
-export interface BindingInput { name?: string; id?: string; version?: number; principal?: string; role?: Access_Role; modules?: ReadonlyArray<string>; names?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; quota?: Binding_QuotaInput; owner?: string; team?: string; createTime?: Date; updateTime?: Date; creator?: string; }
+export interface BindingInput { name?: string; id?: string; version?: number; principal?: string; role?: Choice<Access_Role>; modules?: ReadonlyArray<string>; names?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; quota?: Binding_QuotaInput; owner?: string; team?: string; createTime?: Date | string; updateTime?: Date | string; creator?: string; }
 export interface Binding_Quota { callsPerSecond: number; streams: number; bytesPerSecond: number; }
 export interface Binding_QuotaInput { callsPerSecond?: number; streams?: number; bytesPerSecond?: number; }
 export interface CreateBindingRequest { binding?: Binding; }
@@ -184,7 +205,7 @@ export interface SignInRequestInput { secretHash?: Uint8Array; ticket?: boolean;
 export interface SignOutRequest {  }
 export interface SignOutRequestInput {  }
 export interface Issuer { name: string; id: string; version: number; url: string; clientId: string; clientSecretName: string; audience: string; boundClaims: Record<string, string>; groupsClaim: string; scopes: string[]; signInLifetime?: number; trustedCertificates: string; proxy: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; }
-export interface IssuerInput { name?: string; id?: string; version?: number; url?: string; clientId?: string; clientSecretName?: string; audience?: string; boundClaims?: Record<string, string>; groupsClaim?: string; scopes?: ReadonlyArray<string>; signInLifetime?: Duration; trustedCertificates?: string; proxy?: string; description?: string; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; }
+export interface IssuerInput { name?: string; id?: string; version?: number; url?: string; clientId?: string; clientSecretName?: string; audience?: string; boundClaims?: Record<string, string>; groupsClaim?: string; scopes?: ReadonlyArray<string>; signInLifetime?: Duration; trustedCertificates?: string; proxy?: string; description?: string; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; }
 export interface CreateIssuerRequest { issuer?: Issuer; validateOnly: boolean; }
 export interface CreateIssuerRequestInput { issuer?: IssuerInput; validateOnly?: boolean; }
 export interface GetIssuerRequest { issuer: string; }
@@ -204,7 +225,7 @@ export interface SignInOptionsInput { issuers?: ReadonlyArray<string>; authoriza
 export interface BrowserLogin { id: string; code: string; consoleUrl: string; confirmed: boolean; }
 export interface BrowserLoginInput { id?: string; code?: string; consoleUrl?: string; confirmed?: boolean; }
 export interface Person { principal: string; displayName: string; groups: string[]; bindings: Binding[]; signInTime?: Date; locked: boolean; leftBehind: string[]; }
-export interface PersonInput { principal?: string; displayName?: string; groups?: ReadonlyArray<string>; bindings?: ReadonlyArray<BindingInput>; signInTime?: Date; locked?: boolean; leftBehind?: ReadonlyArray<string>; }
+export interface PersonInput { principal?: string; displayName?: string; groups?: ReadonlyArray<string>; bindings?: ReadonlyArray<BindingInput>; signInTime?: Date | string; locked?: boolean; leftBehind?: ReadonlyArray<string>; }
 export interface SetLockOutRequest { principal: string; locked: boolean; }
 export interface SetLockOutRequestInput { principal?: string; locked?: boolean; }
 export interface ListPeopleRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
@@ -220,7 +241,7 @@ export interface ExchangeTokenRequestInput { secretHash?: Uint8Array; issuer?: s
 export interface WhoAmIRequest {  }
 export interface WhoAmIRequestInput {  }
 export interface WhoAmIResponse { principal: string; means: string; role: Access_Role; bindings: Binding[]; expireTime?: Date; accessEnabled: boolean; displayName: string; }
-export interface WhoAmIResponseInput { principal?: string; means?: string; role?: Access_Role; bindings?: ReadonlyArray<BindingInput>; expireTime?: Date; accessEnabled?: boolean; displayName?: string; }
+export interface WhoAmIResponseInput { principal?: string; means?: string; role?: Choice<Access_Role>; bindings?: ReadonlyArray<BindingInput>; expireTime?: Date | string; accessEnabled?: boolean; displayName?: string; }
 export interface EnableAccessRequest { principal: string; secretHash: Uint8Array; lifetime?: number; }
 export interface EnableAccessRequestInput { principal?: string; secretHash?: Uint8Array; lifetime?: Duration; }
 export interface DisableAccessRequest {  }
@@ -240,15 +261,15 @@ export interface AccessReport_CallerInput { principal?: string; peer?: string; m
 export interface AccessReport_Session { worker: string; principal: string; host: string; }
 export interface AccessReport_SessionInput { worker?: string; principal?: string; host?: string; }
 export interface AuditEvent { id: string; time?: Date; principal: string; method: string; subject: string; code: number; reason: string; peer: string; note: string; count: number; displayName: string; changes: FieldChange[]; execution: string; truncated: boolean; }
-export interface AuditEventInput { id?: string; time?: Date; principal?: string; method?: string; subject?: string; code?: number; reason?: string; peer?: string; note?: string; count?: number; displayName?: string; changes?: ReadonlyArray<FieldChangeInput>; execution?: string; truncated?: boolean; }
+export interface AuditEventInput { id?: string; time?: Date | string; principal?: string; method?: string; subject?: string; code?: number; reason?: string; peer?: string; note?: string; count?: number; displayName?: string; changes?: ReadonlyArray<FieldChangeInput>; execution?: string; truncated?: boolean; }
 export interface ListAuditEventsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
 export interface ListAuditEventsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
 export interface ListAuditEventsResponse { events: AuditEvent[]; nextPageToken: string; note?: ListNote; }
 export interface ListAuditEventsResponseInput { events?: ReadonlyArray<AuditEventInput>; nextPageToken?: string; note?: ListNoteInput; }
 export interface Team { name: string; id: string; version: number; description: string; operators: string[]; approvers: string[]; viewers: string[]; syncers: string[]; hosts: string[]; queues: string[]; pools: string[]; listens: string[]; emits: string[]; secrets: string[]; jobs: string[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; lastSync?: Team_Sync; reach?: Team_Reach; warnings: string[]; }
-export interface TeamInput { name?: string; id?: string; version?: number; description?: string; operators?: ReadonlyArray<string>; approvers?: ReadonlyArray<string>; viewers?: ReadonlyArray<string>; syncers?: ReadonlyArray<string>; hosts?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; pools?: ReadonlyArray<string>; listens?: ReadonlyArray<string>; emits?: ReadonlyArray<string>; secrets?: ReadonlyArray<string>; jobs?: ReadonlyArray<string>; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; lastSync?: Team_SyncInput; reach?: Team_ReachInput; warnings?: ReadonlyArray<string>; }
+export interface TeamInput { name?: string; id?: string; version?: number; description?: string; operators?: ReadonlyArray<string>; approvers?: ReadonlyArray<string>; viewers?: ReadonlyArray<string>; syncers?: ReadonlyArray<string>; hosts?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; pools?: ReadonlyArray<string>; listens?: ReadonlyArray<string>; emits?: ReadonlyArray<string>; secrets?: ReadonlyArray<string>; jobs?: ReadonlyArray<string>; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; lastSync?: Team_SyncInput; reach?: Team_ReachInput; warnings?: ReadonlyArray<string>; }
 export interface Team_Sync { time?: Date; commit: string; error: string; }
-export interface Team_SyncInput { time?: Date; commit?: string; error?: string; }
+export interface Team_SyncInput { time?: Date | string; commit?: string; error?: string; }
 export interface Team_Reach { modules: string[]; queues: string[]; pools: string[]; secrets: string[]; sharedHosts: string[]; workers: string[]; jobs: string[]; }
 export interface Team_ReachInput { modules?: ReadonlyArray<string>; queues?: ReadonlyArray<string>; pools?: ReadonlyArray<string>; secrets?: ReadonlyArray<string>; sharedHosts?: ReadonlyArray<string>; workers?: ReadonlyArray<string>; jobs?: ReadonlyArray<string>; }
 export interface CreateTeamRequest { team?: Team; validateOnly: boolean; }
@@ -266,9 +287,9 @@ export interface DeleteTeamRequestInput { team?: string; expectedVersion?: numbe
 export interface RecordSyncRequest { team: string; sync?: Team_Sync; }
 export interface RecordSyncRequestInput { team?: string; sync?: Team_SyncInput; }
 export interface Operation { id: string; kind: Operation_Kind; state: Operation_State; total: number; done: number; failed: number; skipped: number; description: string; error?: ItemError; itemErrors: ItemError[]; version: number; createTime?: Date; updateTime?: Date; creator: string; endTime?: Date; estimate?: number; selection?: Selection; subject: string; counting: boolean; cancelledBy: string; range?: TimeRange; priority: number; warnings: string[]; liveRuns: number; failedRuns: Operation_FailedRun[]; remainingRange?: TimeRange; }
-export interface OperationInput { id?: string; kind?: Operation_Kind; state?: Operation_State; total?: number; done?: number; failed?: number; skipped?: number; description?: string; error?: ItemErrorInput; itemErrors?: ReadonlyArray<ItemErrorInput>; version?: number; createTime?: Date; updateTime?: Date; creator?: string; endTime?: Date; estimate?: Duration; selection?: SelectionInput; subject?: string; counting?: boolean; cancelledBy?: string; range?: TimeRangeInput; priority?: number; warnings?: ReadonlyArray<string>; liveRuns?: number; failedRuns?: ReadonlyArray<Operation_FailedRunInput>; remainingRange?: TimeRangeInput; }
+export interface OperationInput { id?: string; kind?: Choice<Operation_Kind>; state?: Choice<Operation_State>; total?: number; done?: number; failed?: number; skipped?: number; description?: string; error?: ItemErrorInput; itemErrors?: ReadonlyArray<ItemErrorInput>; version?: number; createTime?: Date | string; updateTime?: Date | string; creator?: string; endTime?: Date | string; estimate?: Duration; selection?: SelectionInput; subject?: string; counting?: boolean; cancelledBy?: string; range?: TimeRangeInput; priority?: number; warnings?: ReadonlyArray<string>; liveRuns?: number; failedRuns?: ReadonlyArray<Operation_FailedRunInput>; remainingRange?: TimeRangeInput; }
 export interface Operation_FailedRun { dueTime?: Date; execution: string; state: string; completedAs: string; }
-export interface Operation_FailedRunInput { dueTime?: Date; execution?: string; state?: string; completedAs?: string; }
+export interface Operation_FailedRunInput { dueTime?: Date | string; execution?: string; state?: string; completedAs?: string; }
 export interface GetOperationRequest { operation: string; }
 export interface GetOperationRequestInput { operation?: string; }
 export interface ListOperationsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
@@ -280,21 +301,21 @@ export interface CancelOperationRequestInput { operation?: string; }
 export interface WaitOperationRequest { operation: string; }
 export interface WaitOperationRequestInput { operation?: string; }
 export interface Execution { id: string; state: Execution_State; job: string; jobVersion: number; queue: string; priority: number; attempt: number; maxAttempts: number; payload?: any; contentType: string; result?: any; resultContentType: string; error: string; waiting?: Waiting; cancelling: boolean; createTime?: Date; labels: Record<string, string>; creator: string; dueTime?: Date; startTime?: Date; endTime?: Date; duration?: number; attempts: Attempt[]; worker: string; endReason: string; deadLetter: boolean; dedupKey: string; concurrencyKey: string; fairnessKey: string; bundle: string; handler: string; module: string; origin: Execution_Origin; due?: DueTime; parent: string; childPolicy: Execution_ChildPolicy; children: number; childrenOpen: number; requeuedFrom: string; requeuedAs: string; causation: string; correlation: string; trace?: TraceContext; progress?: ExecutionProgress; startByTime?: Date; finishByTime?: Date; notBeforeTime?: Date; logBytes: number; logDroppedBytes: number; approval?: ApprovalState; pools: PoolClaim[]; placement?: Placement; target?: Target; flowDepth: number; payloadBytes: number; resultBytes: number; warnings: string[]; retry?: RetryPolicy; timeouts?: Timeouts; logs: string; cancelReason: string; step: string; host: string; disposition: EnqueueResponse_Disposition; workerHost: string; workerLostTime?: Date; item?: any; command: string; failedPart?: FailedPart; parameters: Record<string, string>; stopError: string; run: string; runHost: string; lostHosts: string[]; omittedHosts: OmittedHosts[]; awaitingReboot: boolean; reportError: string; watched: boolean; }
-export interface ExecutionInput { id?: string; state?: Execution_State; job?: string; jobVersion?: number; queue?: string; priority?: number; attempt?: number; maxAttempts?: number; payload?: unknown; contentType?: string; result?: unknown; resultContentType?: string; error?: string; waiting?: WaitingInput; cancelling?: boolean; createTime?: Date; labels?: Record<string, string>; creator?: string; dueTime?: Date; startTime?: Date; endTime?: Date; duration?: Duration; attempts?: ReadonlyArray<AttemptInput>; worker?: string; endReason?: string; deadLetter?: boolean; dedupKey?: string; concurrencyKey?: string; fairnessKey?: string; bundle?: string; handler?: string; module?: string; origin?: Execution_Origin; due?: DueTimeInput; parent?: string; childPolicy?: Execution_ChildPolicy; children?: number; childrenOpen?: number; requeuedFrom?: string; requeuedAs?: string; causation?: string; correlation?: string; trace?: TraceContextInput; progress?: ExecutionProgressInput; startByTime?: Date; finishByTime?: Date; notBeforeTime?: Date; logBytes?: number; logDroppedBytes?: number; approval?: ApprovalStateInput; pools?: ReadonlyArray<PoolClaimInput>; placement?: PlacementInput; target?: TargetInput; flowDepth?: number; payloadBytes?: number; resultBytes?: number; warnings?: ReadonlyArray<string>; retry?: RetryPolicyInput; timeouts?: TimeoutsInput; logs?: string; cancelReason?: string; step?: string; host?: string; disposition?: EnqueueResponse_Disposition; workerHost?: string; workerLostTime?: Date; item?: unknown; command?: string; failedPart?: FailedPartInput; parameters?: Record<string, string>; stopError?: string; run?: string; runHost?: string; lostHosts?: ReadonlyArray<string>; omittedHosts?: ReadonlyArray<OmittedHostsInput>; awaitingReboot?: boolean; reportError?: string; watched?: boolean; }
+export interface ExecutionInput { id?: string; state?: Choice<Execution_State>; job?: string; jobVersion?: number; queue?: string; priority?: number; attempt?: number; maxAttempts?: number; payload?: unknown; contentType?: string; result?: unknown; resultContentType?: string; error?: string; waiting?: WaitingInput; cancelling?: boolean; createTime?: Date | string; labels?: Record<string, string>; creator?: string; dueTime?: Date | string; startTime?: Date | string; endTime?: Date | string; duration?: Duration; attempts?: ReadonlyArray<AttemptInput>; worker?: string; endReason?: string; deadLetter?: boolean; dedupKey?: string; concurrencyKey?: string; fairnessKey?: string; bundle?: string; handler?: string; module?: string; origin?: Choice<Execution_Origin>; due?: DueTimeInput; parent?: string; childPolicy?: Choice<Execution_ChildPolicy>; children?: number; childrenOpen?: number; requeuedFrom?: string; requeuedAs?: string; causation?: string; correlation?: string; trace?: TraceContextInput; progress?: ExecutionProgressInput; startByTime?: Date | string; finishByTime?: Date | string; notBeforeTime?: Date | string; logBytes?: number; logDroppedBytes?: number; approval?: ApprovalStateInput; pools?: ReadonlyArray<PoolClaimInput | string>; placement?: PlacementInput; target?: TargetInput | number | "all" | "one"; flowDepth?: number; payloadBytes?: number; resultBytes?: number; warnings?: ReadonlyArray<string>; retry?: RetryPolicyInput; timeouts?: TimeoutsInput; logs?: string; cancelReason?: string; step?: string; host?: string; disposition?: Choice<EnqueueResponse_Disposition>; workerHost?: string; workerLostTime?: Date | string; item?: unknown; command?: string; failedPart?: FailedPartInput; parameters?: Record<string, string>; stopError?: string; run?: string; runHost?: string; lostHosts?: ReadonlyArray<string>; omittedHosts?: ReadonlyArray<OmittedHostsInput>; awaitingReboot?: boolean; reportError?: string; watched?: boolean; }
 export interface OmittedHosts { reason: OmittedHosts_Reason; hosts: string[]; hostCount: number; }
-export interface OmittedHostsInput { reason?: OmittedHosts_Reason; hosts?: ReadonlyArray<string>; hostCount?: number; }
+export interface OmittedHostsInput { reason?: Choice<OmittedHosts_Reason>; hosts?: ReadonlyArray<string>; hostCount?: number; }
 export interface FailedPart { path: string; execution: string; job: string; state: Execution_State; endReason: string; error: string; }
-export interface FailedPartInput { path?: string; execution?: string; job?: string; state?: Execution_State; endReason?: string; error?: string; }
+export interface FailedPartInput { path?: string; execution?: string; job?: string; state?: Choice<Execution_State>; endReason?: string; error?: string; }
 export interface Waiting { reason: Waiting_Reason; detail: string; on: string[]; behind: number; untilTime?: Date; subject: Waiting_Subject; }
-export interface WaitingInput { reason?: Waiting_Reason; detail?: string; on?: ReadonlyArray<string>; behind?: number; untilTime?: Date; subject?: Waiting_Subject; }
+export interface WaitingInput { reason?: Choice<Waiting_Reason>; detail?: string; on?: ReadonlyArray<string>; behind?: number; untilTime?: Date | string; subject?: Choice<Waiting_Subject>; }
 export interface Attempt { number: number; worker: string; session: string; token: string; startTime?: Date; endTime?: Date; duration?: number; outcome: Attempt_Outcome; error: string; exitCode?: number; signal: number; logEnd: number; retryDelay?: number; handlerVersion: string; peakMemoryBytes: number; cpuTime?: number; unenforced: string[]; reason: string; handlerDuration?: number; logBytes: number; logDroppedBytes: number; host: string; }
-export interface AttemptInput { number?: number; worker?: string; session?: string; token?: string; startTime?: Date; endTime?: Date; duration?: Duration; outcome?: Attempt_Outcome; error?: string; exitCode?: number; signal?: number; logEnd?: number; retryDelay?: Duration; handlerVersion?: string; peakMemoryBytes?: number; cpuTime?: Duration; unenforced?: ReadonlyArray<string>; reason?: string; handlerDuration?: Duration; logBytes?: number; logDroppedBytes?: number; host?: string; }
+export interface AttemptInput { number?: number; worker?: string; session?: string; token?: string; startTime?: Date | string; endTime?: Date | string; duration?: Duration; outcome?: Attempt_Outcome; error?: string; exitCode?: number; signal?: number; logEnd?: number; retryDelay?: Duration; handlerVersion?: string; peakMemoryBytes?: number; cpuTime?: Duration; unenforced?: ReadonlyArray<string>; reason?: string; handlerDuration?: Duration; logBytes?: number; logDroppedBytes?: number; host?: string; }
 export interface DueTime { schedule: string; dueTime?: Date; jitteredTime?: Date; fireTime?: Date; grantTime?: Date; standsFor: number; backfill: string; }
-export interface DueTimeInput { schedule?: string; dueTime?: Date; jitteredTime?: Date; fireTime?: Date; grantTime?: Date; standsFor?: number; backfill?: string; }
+export interface DueTimeInput { schedule?: string; dueTime?: Date | string; jitteredTime?: Date | string; fireTime?: Date | string; grantTime?: Date | string; standsFor?: number; backfill?: string; }
 export interface ExecutionProgress { percent: number; message: string; }
 export interface ExecutionProgressInput { percent?: number; message?: string; }
 export interface ApprovalState { decision: ApprovalState_Decision; by: string; note: string; time?: Date; expireTime?: Date; role: Access_Role; notSelf: boolean; requesters: string[]; revision: number; approvers: string[]; notEditor: boolean; editors: string[]; }
-export interface ApprovalStateInput { decision?: ApprovalState_Decision; by?: string; note?: string; time?: Date; expireTime?: Date; role?: Access_Role; notSelf?: boolean; requesters?: ReadonlyArray<string>; revision?: number; approvers?: ReadonlyArray<string>; notEditor?: boolean; editors?: ReadonlyArray<string>; }
+export interface ApprovalStateInput { decision?: Choice<ApprovalState_Decision>; by?: string; note?: string; time?: Date | string; expireTime?: Date | string; role?: Choice<Access_Role>; notSelf?: boolean; requesters?: ReadonlyArray<string>; revision?: number; approvers?: ReadonlyArray<string>; notEditor?: boolean; editors?: ReadonlyArray<string>; }
 export interface EnqueueRequest { job: string; payload?: any; contentType: string; queue: string; priority: number; dedupKey: string; concurrencyKey: string; fairnessKey: string; notBeforeTime?: Date; delay?: number; labels: Record<string, string>; startByTime?: Date; finishByTime?: Date; deduplication?: Deduplication; retry?: RetryPolicy; timeouts?: Timeouts; placement?: Placement; pools: PoolClaim[]; parent: string; children: EnqueueRequest[]; childPolicy: Execution_ChildPolicy; causation: string; correlation: string; target?: Target; fairnessWeight: number; validateOnly: boolean; manual: boolean; }
 export interface EnqueueRequestInput {
   /** The name or ID of the job. Required. */ job?: string;
@@ -305,30 +326,38 @@ export interface EnqueueRequestInput {
   /** The deduplication key. It takes precedence over a key from the payload. */ dedupKey?: string;
   /** The key to which the job's `concurrency.limit_per_key` applies. It takes precedence over a key from the payload. */ concurrencyKey?: string;
   /** The key by which the job's starts are shared fairly. It takes precedence over a key from the payload. */ fairnessKey?: string;
-  /** Delays the execution until this time. It cannot be combined with `delay`. */ notBeforeTime?: Date;
+  /** Delays the execution until this time. It cannot be combined with `delay`. */ notBeforeTime?: Date | string;
   /** Delays the execution by this duration. It cannot be combined with `not_before_time`. */ delay?: Duration;
   /** Labels for finding the execution in lists. */ labels?: Record<string, string>;
-  /** The execution expires if it has not started by this time. */ startByTime?: Date;
-  /** The execution is reported as late if it has not ended by this time. It replaces `timeouts.finish_within`. */ finishByTime?: Date;
-  /** Overrides the job's deduplication rule. Fields that are not set keep the job's values. */ deduplication?: DeduplicationInput;
+  /** The execution expires if it has not started by this time. */ startByTime?: Date | string;
+  /** The execution is reported as late if it has not ended by this time. It replaces `timeouts.finish_within`. */ finishByTime?: Date | string;
+  /** Overrides the job's deduplication rule. Fields that are not set keep the job's values. */ deduplication?: DeduplicationInput | Choice<Deduplication_Conflict>;
   /** Overrides the job's retry policy. Fields that are not set keep the job's values. */ retry?: RetryPolicyInput;
   /** Overrides the job's timeouts. Fields that are not set keep the job's values. */ timeouts?: TimeoutsInput;
   /** The workers that may run the execution. `required` applies in addition to the job's selector, and `preferred` replaces the job's. */ placement?: PlacementInput;
-  /** Pool units to claim in addition to the job's, in at most 8 claims. */ pools?: ReadonlyArray<PoolClaimInput>;
+  /** Pool units to claim in addition to the job's, in at most 8 claims. */ pools?: ReadonlyArray<PoolClaimInput | string>;
   /** The ID of a live execution to which this one is added as a child. If the parent is running, it runs again after its children have ended. */ parent?: string;
   /** Executions that run before this one. Either all of them are accepted, or none. There may be at most 1,000, including nested children. */ children?: ReadonlyArray<EnqueueRequestInput>;
-  /** What happens when a child does not complete. The default is the job's policy. */ childPolicy?: Execution_ChildPolicy;
+  /** What happens when a child does not complete. The default is the job's policy. */ childPolicy?: Choice<Execution_ChildPolicy>;
   /** The ID of the event or execution that caused this execution. */ causation?: string;
   /** The ID of the event or execution at the root of the chain of causes. */ correlation?: string;
-  /** On how many hosts the execution runs. The default is the job's target. */ target?: TargetInput;
+  /** On how many hosts the execution runs. The default is the job's target. */ target?: TargetInput | number | "all" | "one";
   /** The share of starts for the fairness key, from 1 to 1,000. It overrides the job's weight, but not a weight that the queue sets for the key. */ fairnessWeight?: number;
   /** If true, the request is checked but nothing is changed. */ validateOnly?: boolean;
   /** If true, the execution's origin is MANUAL, as with `ExecuteJob`. Only `Enqueue` accepts this field, and not for children. */ manual?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;
-  /** Delays the execution until this time. It cannot be combined with `delay`. */ notBefore?: Date; }
+  /** The maximum duration of an execution, including waits and retries.  The time counts from when the execution could first start. An execution that exceeds the limit ends as TIMEOUT. */ totalTimeout?: Duration;
+  /** Stop an attempt that reports no progress and writes no output for this long.  The attempt ends as TIMEOUT. */ progressTimeout?: Duration;
+  /** Expire an execution that has not started this long after its scheduled time.  The execution ends as EXPIRED. */ startWithin?: Duration;
+  /** Report an execution as late if it is still unfinished this long after its earliest allowed start. The execution continues.  The cluster publishes the event `execution.late` and sends a notification. */ finishWithin?: Duration;
+  /** The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.  The default comes from the cluster setting `kill_grace`. */ killGrace?: Duration;
+  /** How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.  The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere meanwhile. */ withoutContact?: Duration;
+  /** How long to wait for a timed-out handler that a library's worker cannot stop. Default: 1h.  The attempt keeps running meanwhile, so it holds its limits and is not retried. If the handler could not notice the timeout, its outcome counts. With 0, the attempt ends after the kill grace period. */ maxOverrun?: Duration;
+  /** Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.  Every worker has the label `host`. */ on?: string | string | ReadonlyArray<string>;
+  /** Delays the execution until this time. It cannot be combined with `delay`. */ notBefore?: Date | string; }
 export interface EnqueueResponse { execution: string; disposition: EnqueueResponse_Disposition; state: Execution_State; children: EnqueueResponse[]; warnings: string[]; }
-export interface EnqueueResponseInput { execution?: string; disposition?: EnqueueResponse_Disposition; state?: Execution_State; children?: ReadonlyArray<EnqueueResponseInput>; warnings?: ReadonlyArray<string>; }
+export interface EnqueueResponseInput { execution?: string; disposition?: Choice<EnqueueResponse_Disposition>; state?: Choice<Execution_State>; children?: ReadonlyArray<EnqueueResponseInput>; warnings?: ReadonlyArray<string>; }
 export interface EnqueueBatchRequest { requests: EnqueueRequest[]; }
 export interface EnqueueBatchRequestInput { requests?: ReadonlyArray<EnqueueRequestInput>; }
 export interface EnqueueBatchResponse { responses: EnqueueResponse[]; }
@@ -336,7 +365,7 @@ export interface EnqueueBatchResponseInput { responses?: ReadonlyArray<EnqueueRe
 export interface GetExecutionRequest { execution: string; omitPayload: boolean; includeLogs: boolean; }
 export interface GetExecutionRequestInput { execution?: string; omitPayload?: boolean; includeLogs?: boolean; }
 export interface ListExecutionsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; job: string; state: Execution_State; includePayloads: boolean; deadLettersOnly: boolean; queue: string; schedule: string; omitParts: boolean; }
-export interface ListExecutionsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; job?: string; state?: Execution_State; includePayloads?: boolean; deadLettersOnly?: boolean; queue?: string; schedule?: string; omitParts?: boolean; }
+export interface ListExecutionsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; job?: string; state?: Choice<Execution_State>; includePayloads?: boolean; deadLettersOnly?: boolean; queue?: string; schedule?: string; omitParts?: boolean; }
 export interface ListExecutionsResponse { executions: Execution[]; nextPageToken: string; counts: Count[]; note?: ListNote; }
 export interface ListExecutionsResponseInput { executions?: ReadonlyArray<ExecutionInput>; nextPageToken?: string; counts?: ReadonlyArray<CountInput>; note?: ListNoteInput; }
 export interface AwaitExecutionRequest { execution: string; }
@@ -352,7 +381,7 @@ export interface RequeueExecutionsRequestInput { selection?: SelectionInput; kee
 export interface RequeuePlan { parts: RequeuePlan_Part[]; omittedParts: number; fingerprint: string; approvals: string[]; }
 export interface RequeuePlanInput { parts?: ReadonlyArray<RequeuePlan_PartInput>; omittedParts?: number; fingerprint?: string; approvals?: ReadonlyArray<string>; }
 export interface RequeuePlan_Part { path: string; runs: boolean; reason: RequeuePlan_Reason; cause: string; repeatsWork: boolean; runsOnFailure: boolean; condition: string; }
-export interface RequeuePlan_PartInput { path?: string; runs?: boolean; reason?: RequeuePlan_Reason; cause?: string; repeatsWork?: boolean; runsOnFailure?: boolean; condition?: string; }
+export interface RequeuePlan_PartInput { path?: string; runs?: boolean; reason?: Choice<RequeuePlan_Reason>; cause?: string; repeatsWork?: boolean; runsOnFailure?: boolean; condition?: string; }
 export interface RequeueExecutionsResponse { items: RequeueExecutionsResponse_Item[]; operation?: Operation; wouldTouch: number; warnings: string[]; }
 export interface RequeueExecutionsResponseInput { items?: ReadonlyArray<RequeueExecutionsResponse_ItemInput>; operation?: OperationInput; wouldTouch?: number; warnings?: ReadonlyArray<string>; }
 export interface RequeueExecutionsResponse_Item { execution: string; requeuedAs: string; error?: ItemError; oldJobVersion: number; newJobVersion: number; requeuedBefore: string; plan?: RequeuePlan; }
@@ -362,9 +391,9 @@ export interface DiscardExecutionsRequestInput { selection?: SelectionInput; val
 export interface CancelExecutionsRequest { selection?: Selection; reason: string; grace?: number; validateOnly: boolean; }
 export interface CancelExecutionsRequestInput { selection?: SelectionInput; reason?: string; grace?: Duration; validateOnly?: boolean; }
 export interface LogLine { offset: number; time?: Date; stream: LogLine_Stream; text: string; attempt: number; droppedBytes: number; execution: string; part: string; }
-export interface LogLineInput { offset?: number; time?: Date; stream?: LogLine_Stream; text?: string; attempt?: number; droppedBytes?: number; execution?: string; part?: string; }
+export interface LogLineInput { offset?: number; time?: Date | string; stream?: Choice<LogLine_Stream>; text?: string; attempt?: number; droppedBytes?: number; execution?: string; part?: string; }
 export interface ListLogsRequest { execution: string; attempt: number; stream: LogLine_Stream; pageSize: number; pageToken: string; tail: boolean; parts: boolean; }
-export interface ListLogsRequestInput { execution?: string; attempt?: number; stream?: LogLine_Stream; pageSize?: number; pageToken?: string; tail?: boolean; parts?: boolean; }
+export interface ListLogsRequestInput { execution?: string; attempt?: number; stream?: Choice<LogLine_Stream>; pageSize?: number; pageToken?: string; tail?: boolean; parts?: boolean; }
 export interface ListLogsResponse { lines: LogLine[]; nextPageToken: string; truncated: boolean; droppedBytes: number; open: boolean; followPosition: string; }
 export interface ListLogsResponseInput { lines?: ReadonlyArray<LogLineInput>; nextPageToken?: string; truncated?: boolean; droppedBytes?: number; open?: boolean; followPosition?: string; }
 export interface FollowExecutionRequest { execution: string; position: string; omitLogs: boolean; children: boolean; partLogs: boolean; }
@@ -372,11 +401,11 @@ export interface FollowExecutionRequestInput { execution?: string; position?: st
 export interface FollowExecutionResponse { position: string; state?: Execution; progress?: ExecutionProgress; line?: LogLine; execution: string; warnings: string[]; }
 export interface FollowExecutionResponseInput { position?: string; state?: ExecutionInput; progress?: ExecutionProgressInput; line?: LogLineInput; execution?: string; warnings?: ReadonlyArray<string>; }
 export interface ListOutcomesRequest { job: string; startTime?: Date; }
-export interface ListOutcomesRequestInput { job?: string; startTime?: Date; }
+export interface ListOutcomesRequestInput { job?: string; startTime?: Date | string; }
 export interface ListOutcomesResponse { minutes: ListOutcomesResponse_Minute[]; }
 export interface ListOutcomesResponseInput { minutes?: ReadonlyArray<ListOutcomesResponse_MinuteInput>; }
 export interface ListOutcomesResponse_Minute { startTime?: Date; completed: number; failed: number; timeout: number; cancelled: number; expired: number; }
-export interface ListOutcomesResponse_MinuteInput { startTime?: Date; completed?: number; failed?: number; timeout?: number; cancelled?: number; expired?: number; }
+export interface ListOutcomesResponse_MinuteInput { startTime?: Date | string; completed?: number; failed?: number; timeout?: number; cancelled?: number; expired?: number; }
 export interface GetFlowRequest { execution: string; depth: number; pageSize: number; pageToken: string; }
 export interface GetFlowRequestInput { execution?: string; depth?: number; pageSize?: number; pageToken?: string; }
 export interface FlowNode { execution?: Execution; parent: string; depth: number; moreChildren: boolean; step: string; needs: string[]; host: string; wave: number; away: boolean; kept: boolean; skipped: boolean; runsOnFailure: boolean; runsAlways: boolean; allowFailure: boolean; itemNumber: number; label: string; canary: boolean; outputs: Record<string, string>; treatedAsDone: boolean; doneNote: string; }
@@ -396,21 +425,52 @@ export interface RunPlanInput { parts?: ReadonlyArray<RunPlan_PartInput>; trunca
 export interface RunPlan_Host { name: string; wave: number; away: boolean; canary: boolean; }
 export interface RunPlan_HostInput { name?: string; wave?: number; away?: boolean; canary?: boolean; }
 export interface RunPlan_Part { path: string; job: string; jobVersion: number; command: string; handler: string; module: string; bundle: string; user: string; placement: string[]; target?: Target; hosts: RunPlan_Host[]; hostCount: number; needs: string[]; runsOnFailure: boolean; runsAlways: boolean; allowFailure: boolean; forEach: string; needsApproval: boolean; jobMissing: boolean; condition: string; omittedHosts: OmittedHosts[]; }
-export interface RunPlan_PartInput { path?: string; job?: string; jobVersion?: number; command?: string; handler?: string; module?: string; bundle?: string; user?: string; placement?: ReadonlyArray<string>; target?: TargetInput; hosts?: ReadonlyArray<RunPlan_HostInput>; hostCount?: number; needs?: ReadonlyArray<string>; runsOnFailure?: boolean; runsAlways?: boolean; allowFailure?: boolean; forEach?: string; needsApproval?: boolean; jobMissing?: boolean; condition?: string; omittedHosts?: ReadonlyArray<OmittedHostsInput>; }
+export interface RunPlan_PartInput { path?: string; job?: string; jobVersion?: number; command?: string; handler?: string; module?: string; bundle?: string; user?: string; placement?: ReadonlyArray<string>; target?: TargetInput | number | "all" | "one"; hosts?: ReadonlyArray<RunPlan_HostInput>; hostCount?: number; needs?: ReadonlyArray<string>; runsOnFailure?: boolean; runsAlways?: boolean; allowFailure?: boolean; forEach?: string; needsApproval?: boolean; jobMissing?: boolean; condition?: string; omittedHosts?: ReadonlyArray<OmittedHostsInput>; }
 export interface RunCommandRequest { command: string; placement?: Placement; target?: Target; user: string; directory: string; environment: Record<string, string>; timeout?: number; queue: string; priority: number; labels: Record<string, string>; validateOnly: boolean; edition: number; expectReboot: boolean; }
-export interface RunCommandRequestInput { command?: string; placement?: PlacementInput; target?: TargetInput; user?: string; directory?: string; environment?: Record<string, string>; timeout?: Duration; queue?: string; priority?: number; labels?: Record<string, string>; validateOnly?: boolean; edition?: number; expectReboot?: boolean; }
+export interface RunCommandRequestInput { command?: string; placement?: PlacementInput; target?: TargetInput | number | "all" | "one"; user?: string; directory?: string; environment?: Record<string, string>; timeout?: Duration; queue?: string; priority?: number; labels?: Record<string, string>; validateOnly?: boolean; edition?: number; expectReboot?: boolean; }
 export interface GetExecutionChangesRequest { execution: string; }
 export interface GetExecutionChangesRequestInput { execution?: string; }
 export interface ExecutionChanges { lastSuccess: string; lastSuccessTime?: Date; lastSuccessHost: string; changes: ExecutionChanges_Change[]; incomplete: boolean; }
-export interface ExecutionChangesInput { lastSuccess?: string; lastSuccessTime?: Date; lastSuccessHost?: string; changes?: ReadonlyArray<ExecutionChanges_ChangeInput>; incomplete?: boolean; }
+export interface ExecutionChangesInput { lastSuccess?: string; lastSuccessTime?: Date | string; lastSuccessHost?: string; changes?: ReadonlyArray<ExecutionChanges_ChangeInput>; incomplete?: boolean; }
 export interface ExecutionChanges_Change { kind: ExecutionChanges_Change_Kind; job: string; subject: string; before: string; after: string; author: string; time?: Date; }
-export interface ExecutionChanges_ChangeInput { kind?: ExecutionChanges_Change_Kind; job?: string; subject?: string; before?: string; after?: string; author?: string; time?: Date; }
+export interface ExecutionChanges_ChangeInput { kind?: Choice<ExecutionChanges_Change_Kind>; job?: string; subject?: string; before?: string; after?: string; author?: string; time?: Date | string; }
 export interface Schedule { name: string; id: string; version: number; job: string; cron?: string; interval?: Interval; atTime?: Date; zone: string; enabled?: boolean; overlap: Schedule_Overlap; catchUp: Schedule_CatchUp; payload?: any; contentType: string; description: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startTime?: Date; endTime?: Date; maxRuns: number; exclusions: ExclusionWindow[]; calendars: string[]; jitter?: number; spread?: number; bufferLimit: number; catchUpWindow?: number; catchUpLimit: number; lateness?: number; pauseOnFailure: boolean; queue: string; priority: number; pause?: Pause; nextRunTime?: Date; lastRunTime?: Date; lastExecution: string; runs: number; skips: number; missed: number; buffered: number; skippedTimes: Date[]; skipNext: number; toBeComputed: boolean; warnings: string[]; liveExecutions: number; nextRunSkipped: boolean; authors: string[]; }
-export interface ScheduleInput { name?: string; id?: string; version?: number; job?: string; cron?: string; interval?: IntervalInput; atTime?: Date; zone?: string; enabled?: boolean; overlap?: Schedule_Overlap; catchUp?: Schedule_CatchUp; payload?: unknown; contentType?: string; description?: string; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; startTime?: Date; endTime?: Date; maxRuns?: number; exclusions?: ReadonlyArray<ExclusionWindowInput>; calendars?: ReadonlyArray<string>; jitter?: Duration; spread?: Duration; bufferLimit?: number; catchUpWindow?: Duration; catchUpLimit?: number; lateness?: Duration; pauseOnFailure?: boolean; queue?: string; priority?: number; pause?: PauseInput; nextRunTime?: Date; lastRunTime?: Date; lastExecution?: string; runs?: number; skips?: number; missed?: number; buffered?: number; skippedTimes?: ReadonlyArray<Date>; skipNext?: number; toBeComputed?: boolean; warnings?: ReadonlyArray<string>; liveExecutions?: number; nextRunSkipped?: boolean; authors?: ReadonlyArray<string>; }
+export interface ScheduleInput {
+  /** The name of the schedule, which is unique within its job. A schedule that is created without a name is named `default` or, if that name is taken, `schedule-2`, `schedule-3` and so on. */ name?: string;
+  /** The job that the schedule runs. Required. */ job?: string;
+  /** A cron expression with five fields, or six with seconds first. */ cron?: string;
+  /** A fixed interval between runs. */ interval?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
+  /** The time of a single run. */ atTime?: Date | string;
+  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ zone?: string;
+  /**  */ enabled?: boolean;
+  /** What happens at a scheduled time while an earlier execution is still live. The default is SKIP. */ overlap?: Choice<Schedule_Overlap>;
+  /** Which missed runs are started late. The default is LATEST. */ catchUp?: Choice<Schedule_CatchUp>;
+  /** The input of each execution. */ payload?: unknown;
+  /** The media type of `payload`. The default is `application/json`. */ contentType?: string;
+  /** A description of the schedule. */ description?: string;
+  /** Labels for finding the schedule in lists. */ labels?: Record<string, string>;
+  /** No run is scheduled before this time. */ startTime?: Date | string;
+  /** No run is scheduled after this time. */ endTime?: Date | string;
+  /** The maximum number of runs. 0 means no limit. Triggers, backfills and skipped runs do not count. */ maxRuns?: number;
+  /** Runs that are scheduled inside these windows are skipped. There may be at most 16 windows. */ exclusions?: ReadonlyArray<ExclusionWindowInput>;
+  /** The names of at most 8 calendars. Runs that are scheduled on their days or inside their windows are skipped. */ calendars?: ReadonlyArray<string>;
+  /** The maximum random delay of each execution, at most 24 hours. A new delay is drawn for each run. */ jitter?: Duration;
+  /** Shifts every scheduled time by the same offset, which is less than this duration (at most 24 hours). The offset is derived from the schedule's ID, so it never changes. */ spread?: Duration;
+  /** The maximum number of buffered runs with the overlap policy BUFFER_ALL. The default is 1,000. */ bufferLimit?: number;
+  /** Missed runs that are older than this are never started. The default is the cluster's setting, initially 24 hours. */ catchUpWindow?: Duration;
+  /** The maximum number of missed runs that the catch-up policy EACH starts, at most 200. The default is 100. */ catchUpLimit?: number;
+  /** How late the cluster may process a scheduled run before the run counts as missed. The default is the cluster's setting, initially 60 seconds. */ lateness?: Duration;
+  /** If true, the schedule is paused when a run ends as FAILED, TIMEOUT or EXPIRED. A failed run of a backfill stops the backfill instead. */ pauseOnFailure?: boolean;
+  /** The queue for the schedule's executions. The default is the job's queue. */ queue?: string;
+  /** The priority, from 1 (highest) to 9 (lowest). The default is the job's priority. */ priority?: number;
+  /** The IANA time zone, such as `Europe/Berlin`. The default is UTC. */ timezone?: string;
+  /** A fixed interval between runs. */ every?: IntervalInput | Duration | `${number}${"mo" | "y"}`;
+  /** The time from which the intervals are counted. The default is the schedule's start time, or else its creation time. */ anchorTime?: Date | string;
+  /** The time of a single run. */ at?: Date | string; }
 export interface Interval { every: number; unit: Interval_Unit; anchorTime?: Date; }
-export interface IntervalInput { every?: number; unit?: Interval_Unit; anchorTime?: Date; }
+export interface IntervalInput { every?: number | Duration | `${number}${"mo" | "y"}`; unit?: Choice<Interval_Unit>; anchorTime?: Date | string; }
 export interface Pause { note: string; author: string; startTime?: Date; untilTime?: Date; permanent: boolean; }
-export interface PauseInput { note?: string; author?: string; startTime?: Date; untilTime?: Date; permanent?: boolean; }
+export interface PauseInput { note?: string; author?: string; startTime?: Date | string; untilTime?: Date | string; permanent?: boolean; }
 export interface CreateScheduleRequest { schedule?: Schedule; validateOnly: boolean; }
 export interface CreateScheduleRequestInput { schedule?: ScheduleInput; validateOnly?: boolean; }
 export interface GetScheduleRequest { schedule: string; }
@@ -424,37 +484,37 @@ export interface UpdateScheduleRequestInput { schedule?: ScheduleInput; updateMa
 export interface DeleteScheduleRequest { schedule: string; expectedVersion: number; validateOnly: boolean; }
 export interface DeleteScheduleRequestInput { schedule?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface PauseScheduleRequest { schedule: string; note: string; untilTime?: Date; permanent: boolean; }
-export interface PauseScheduleRequestInput { schedule?: string; note?: string; untilTime?: Date; permanent?: boolean; }
+export interface PauseScheduleRequestInput { schedule?: string; note?: string; untilTime?: Date | string; permanent?: boolean; }
 export interface ResumeScheduleRequest { schedule: string; }
 export interface ResumeScheduleRequestInput { schedule?: string; }
 export interface TriggerScheduleRequest { schedule: string; overlap: Schedule_Overlap; payload?: any; contentType: string; }
-export interface TriggerScheduleRequestInput { schedule?: string; overlap?: Schedule_Overlap; payload?: unknown; contentType?: string; }
+export interface TriggerScheduleRequestInput { schedule?: string; overlap?: Choice<Schedule_Overlap>; payload?: unknown; contentType?: string; }
 export interface TriggerScheduleResponse { execution: string; skipped: boolean; reason: string; }
 export interface TriggerScheduleResponseInput { execution?: string; skipped?: boolean; reason?: string; }
 export interface SkipDueTimesRequest { schedule: string; count: number; dueTimes: Date[]; undo: boolean; }
-export interface SkipDueTimesRequestInput { schedule?: string; count?: number; dueTimes?: ReadonlyArray<Date>; undo?: boolean; }
+export interface SkipDueTimesRequestInput { schedule?: string; count?: number; dueTimes?: ReadonlyArray<Date | string>; undo?: boolean; }
 export interface ForecastRequest { range?: TimeRange; filter: string; pageSize: number; pageToken: string; }
 export interface ForecastRequestInput { range?: TimeRangeInput; filter?: string; pageSize?: number; pageToken?: string; }
 export interface ForecastResponse { items: ForecastResponse_Item[]; nextPageToken: string; }
 export interface ForecastResponseInput { items?: ReadonlyArray<ForecastResponse_ItemInput>; nextPageToken?: string; }
 export interface ForecastResponse_Item { schedule: string; job: string; dueTime?: Date; usualDuration?: number; note: string; skipped: boolean; zone: string; outlook: ForecastResponse_Outlook; }
-export interface ForecastResponse_ItemInput { schedule?: string; job?: string; dueTime?: Date; usualDuration?: Duration; note?: string; skipped?: boolean; zone?: string; outlook?: ForecastResponse_Outlook; }
+export interface ForecastResponse_ItemInput { schedule?: string; job?: string; dueTime?: Date | string; usualDuration?: Duration; note?: string; skipped?: boolean; zone?: string; outlook?: Choice<ForecastResponse_Outlook>; }
 export interface BackfillScheduleRequest { schedule: string; range?: TimeRange; overlap: Schedule_Overlap; rate?: RateLimit; validateOnly: boolean; skip: string; stopOnFailure: boolean; }
-export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Schedule_Overlap; rate?: RateLimitInput; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; }
+export interface BackfillScheduleRequestInput { schedule?: string; range?: TimeRangeInput; overlap?: Choice<Schedule_Overlap>; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; skip?: string; stopOnFailure?: boolean; }
 export interface PreviewScheduleRequest { schedule: string; definition?: Schedule; afterTime?: Date; count: number; }
-export interface PreviewScheduleRequestInput { schedule?: string; definition?: ScheduleInput; afterTime?: Date; count?: number; }
+export interface PreviewScheduleRequestInput { schedule?: string; definition?: ScheduleInput; afterTime?: Date | string; count?: number; }
 export interface PreviewScheduleResponse { items: PreviewScheduleResponse_Item[]; words: string; ends: boolean; warnings: string[]; }
 export interface PreviewScheduleResponseInput { items?: ReadonlyArray<PreviewScheduleResponse_ItemInput>; words?: string; ends?: boolean; warnings?: ReadonlyArray<string>; }
 export interface PreviewScheduleResponse_Item { dueTime?: Date; local: string; note: string; utcOffset?: number; }
-export interface PreviewScheduleResponse_ItemInput { dueTime?: Date; local?: string; note?: string; utcOffset?: Duration; }
+export interface PreviewScheduleResponse_ItemInput { dueTime?: Date | string; local?: string; note?: string; utcOffset?: Duration; }
 export interface Skip { id: string; schedule: string; range?: TimeRange; count: number; reason: Skip_Reason; on: string; madeUpBy: string; recordTime?: Date; }
-export interface SkipInput { id?: string; schedule?: string; range?: TimeRangeInput; count?: number; reason?: Skip_Reason; on?: string; madeUpBy?: string; recordTime?: Date; }
+export interface SkipInput { id?: string; schedule?: string; range?: TimeRangeInput; count?: number; reason?: Choice<Skip_Reason>; on?: string; madeUpBy?: string; recordTime?: Date | string; }
 export interface ListSkipsRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; schedule: string; }
 export interface ListSkipsRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; schedule?: string; }
 export interface ListSkipsResponse { skips: Skip[]; nextPageToken: string; }
 export interface ListSkipsResponseInput { skips?: ReadonlyArray<SkipInput>; nextPageToken?: string; }
 export interface Calendar { name: string; id: string; version: number; description: string; zone: string; days: string[]; windows: ExclusionWindow[]; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; schedules: string[]; }
-export interface CalendarInput { name?: string; id?: string; version?: number; description?: string; zone?: string; days?: ReadonlyArray<string>; windows?: ReadonlyArray<ExclusionWindowInput>; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; schedules?: ReadonlyArray<string>; }
+export interface CalendarInput { name?: string; id?: string; version?: number; description?: string; zone?: string; days?: ReadonlyArray<string>; windows?: ReadonlyArray<ExclusionWindowInput>; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; schedules?: ReadonlyArray<string>; }
 export interface CreateCalendarRequest { calendar?: Calendar; validateOnly: boolean; }
 export interface CreateCalendarRequestInput { calendar?: CalendarInput; validateOnly?: boolean; }
 export interface GetCalendarRequest { calendar: string; }
@@ -474,9 +534,9 @@ export interface HandlerNameInput { name?: string; version?: string; module?: st
 export interface Hello { name: string; version: string; queues: string[]; handlers: HandlerName[]; capacity: number; labels: Record<string, string>; session: string; lastGrant: number; held: HeldLease[]; unanswered: number[]; isolation: string[]; ttl?: number; anyHandler: boolean; host: string; process: number; capabilities?: Capabilities; }
 export interface HelloInput { name?: string; version?: string; queues?: ReadonlyArray<string>; handlers?: ReadonlyArray<HandlerNameInput>; capacity?: number; labels?: Record<string, string>; session?: string; lastGrant?: number; held?: ReadonlyArray<HeldLeaseInput>; unanswered?: ReadonlyArray<number>; isolation?: ReadonlyArray<string>; ttl?: Duration; anyHandler?: boolean; host?: string; process?: number; capabilities?: CapabilitiesInput; }
 export interface Capabilities { runtimes: string[]; features: string[]; users: string[]; bootId: string; bootTime?: Date; }
-export interface CapabilitiesInput { runtimes?: ReadonlyArray<string>; features?: ReadonlyArray<string>; users?: ReadonlyArray<string>; bootId?: string; bootTime?: Date; }
+export interface CapabilitiesInput { runtimes?: ReadonlyArray<string>; features?: ReadonlyArray<string>; users?: ReadonlyArray<string>; bootId?: string; bootTime?: Date | string; }
 export interface Launch { command: string; shell: string; input: string; environment: Record<string, string>; directory: string; user: string; waitForBackground: boolean; isolation: Isolation_Mode; writablePaths: string[]; keepBackground: boolean; successExitCodes: number[]; launcher: string; launcherOptions: Record<string, string>; reuse: boolean; jobId: string; parameterSchema?: any; flowParameterSchemas: string[]; workspace: boolean; sharedWorkspace?: SharedWorkspace; collectOutputs: boolean; inheritedValues: InheritedValues[]; outsideWorkspace: boolean; launchId: string; idempotencyKey: string; }
-export interface LaunchInput { command?: string; shell?: string; input?: string; environment?: Record<string, string>; directory?: string; user?: string; waitForBackground?: boolean; isolation?: Isolation_Mode; writablePaths?: ReadonlyArray<string>; keepBackground?: boolean; successExitCodes?: ReadonlyArray<number>; launcher?: string; launcherOptions?: Record<string, string>; reuse?: boolean; jobId?: string; parameterSchema?: unknown; flowParameterSchemas?: ReadonlyArray<string>; workspace?: boolean; sharedWorkspace?: SharedWorkspaceInput; collectOutputs?: boolean; inheritedValues?: ReadonlyArray<InheritedValuesInput>; outsideWorkspace?: boolean; launchId?: string; idempotencyKey?: string; }
+export interface LaunchInput { command?: string; shell?: string; input?: string; environment?: Record<string, string>; directory?: string; user?: string; waitForBackground?: boolean; isolation?: Choice<Isolation_Mode>; writablePaths?: ReadonlyArray<string>; keepBackground?: boolean; successExitCodes?: ReadonlyArray<number>; launcher?: string; launcherOptions?: Record<string, string>; reuse?: boolean; jobId?: string; parameterSchema?: unknown; flowParameterSchemas?: ReadonlyArray<string>; workspace?: boolean; sharedWorkspace?: SharedWorkspaceInput; collectOutputs?: boolean; inheritedValues?: ReadonlyArray<InheritedValuesInput>; outsideWorkspace?: boolean; launchId?: string; idempotencyKey?: string; }
 export interface StopOrder { lease?: Lease; currentOptions: Record<string, string>; takeover: boolean; elsewhere: boolean; }
 export interface StopOrderInput { lease?: LeaseInput; currentOptions?: Record<string, string>; takeover?: boolean; elsewhere?: boolean; }
 export interface SharedWorkspace { id: string; run: string; mustExist: boolean; isCleanup: boolean; }
@@ -488,9 +548,9 @@ export interface CheckWorkspacesResponseInput { liveRuns?: ReadonlyArray<string>
 export interface Welcome { session: string; ttl?: number; node: string; leader: string; stillHeld: HeldLease[]; epoch: number; killGrace?: number; draining: boolean; capabilities?: Capabilities; warnings: string[]; }
 export interface WelcomeInput { session?: string; ttl?: Duration; node?: string; leader?: string; stillHeld?: ReadonlyArray<HeldLeaseInput>; epoch?: number; killGrace?: Duration; draining?: boolean; capabilities?: CapabilitiesInput; warnings?: ReadonlyArray<string>; }
 export interface Lease { execution: string; token: string; grant: number; job: string; handler: string; payload?: any; contentType: string; attempt: number; maxAttempts: number; timeout?: number; bundle: string; module: string; jobVersion: number; deadlineTime?: Date; due?: DueTime; config?: any; secrets: SecretReference[]; resources?: ResourceLimits; trace?: TraceContext; queue: string; labels: Record<string, string>; lastOutcome: Attempt_Outcome; lastError: string; killGrace?: number; progressTimeout?: number; origin: Execution_Origin; requeuedFrom: string; logs?: LogPolicy; event: string; parent: string; children: ChildResult[]; handlerPath: string; schedule: string; correlation: string; withoutContact?: number; launch?: Launch; masking?: MaskingPolicy; childrenPageToken: string; step: string; host: string; item?: any; run: string; runOutcome: Execution_State; uncountedAttempts: number; maxResultBytes: number; startedBy: string; startedByName: string; maxOverrun?: number; }
-export interface LeaseInput { execution?: string; token?: string; grant?: number; job?: string; handler?: string; payload?: unknown; contentType?: string; attempt?: number; maxAttempts?: number; timeout?: Duration; bundle?: string; module?: string; jobVersion?: number; deadlineTime?: Date; due?: DueTimeInput; config?: unknown; secrets?: ReadonlyArray<SecretReferenceInput | string>; resources?: ResourceLimitsInput; trace?: TraceContextInput; queue?: string; labels?: Record<string, string>; lastOutcome?: Attempt_Outcome; lastError?: string; killGrace?: Duration; progressTimeout?: Duration; origin?: Execution_Origin; requeuedFrom?: string; logs?: LogPolicyInput; event?: string; parent?: string; children?: ReadonlyArray<ChildResultInput>; handlerPath?: string; schedule?: string; correlation?: string; withoutContact?: Duration; launch?: LaunchInput; masking?: MaskingPolicyInput; childrenPageToken?: string; step?: string; host?: string; item?: unknown; run?: string; runOutcome?: Execution_State; uncountedAttempts?: number; maxResultBytes?: number; startedBy?: string; startedByName?: string; maxOverrun?: Duration; }
+export interface LeaseInput { execution?: string; token?: string; grant?: number; job?: string; handler?: string; payload?: unknown; contentType?: string; attempt?: number; maxAttempts?: number; timeout?: Duration; bundle?: string; module?: string; jobVersion?: number; deadlineTime?: Date | string; due?: DueTimeInput; config?: unknown; secrets?: ReadonlyArray<SecretReferenceInput | string>; resources?: ResourceLimitsInput; trace?: TraceContextInput; queue?: string; labels?: Record<string, string>; lastOutcome?: Attempt_Outcome; lastError?: string; killGrace?: Duration; progressTimeout?: Duration; origin?: Choice<Execution_Origin>; requeuedFrom?: string; logs?: LogPolicyInput; event?: string; parent?: string; children?: ReadonlyArray<ChildResultInput>; handlerPath?: string; schedule?: string; correlation?: string; withoutContact?: Duration; launch?: LaunchInput; masking?: MaskingPolicyInput; childrenPageToken?: string; step?: string; host?: string; item?: unknown; run?: string; runOutcome?: Choice<Execution_State>; uncountedAttempts?: number; maxResultBytes?: number; startedBy?: string; startedByName?: string; maxOverrun?: Duration; }
 export interface ChildResult { execution: string; job: string; state: Execution_State; resultBytes: number; error: string; result?: any; contentType: string; step: string; host: string; itemNumber: number; exitCode: number; }
-export interface ChildResultInput { execution?: string; job?: string; state?: Execution_State; resultBytes?: number; error?: string; result?: unknown; contentType?: string; step?: string; host?: string; itemNumber?: number; exitCode?: number; }
+export interface ChildResultInput { execution?: string; job?: string; state?: Choice<Execution_State>; resultBytes?: number; error?: string; result?: unknown; contentType?: string; step?: string; host?: string; itemNumber?: number; exitCode?: number; }
 export interface ListChildResultsRequest { session: string; execution: string; token: string; pageToken: string; }
 export interface ListChildResultsRequestInput { session?: string; execution?: string; token?: string; pageToken?: string; }
 export interface ListChildResultsResponse { children: ChildResult[]; nextPageToken: string; }
@@ -500,11 +560,11 @@ export interface CompleteInput { execution?: string; token?: string; result?: un
 export interface Fail { execution: string; token: string; error: string; outcome: Attempt_Outcome; exitCode?: number; signal: number; retryAfter?: number; final?: boolean; snooze?: number; hold?: Hold; result?: any; contentType: string; events: EventDraft[]; report?: AttemptReport; reason: string; unreadable: string; }
 export interface FailInput { execution?: string; token?: string; error?: string; outcome?: Attempt_Outcome; exitCode?: number; signal?: number; retryAfter?: Duration; final?: boolean; snooze?: Duration; hold?: HoldInput; result?: unknown; contentType?: string; events?: ReadonlyArray<EventDraftInput>; report?: AttemptReportInput; reason?: string; unreadable?: string; }
 export interface Hold { scope: Hold_Scope; name: string; span?: number; }
-export interface HoldInput { scope?: Hold_Scope; name?: string; span?: Duration; }
+export interface HoldInput { scope?: Choice<Hold_Scope>; name?: string; span?: Duration; }
 export interface AttemptReport { duration?: number; cpuTime?: number; peakMemoryBytes: number; unenforced: string[]; logBytes: number; logDroppedBytes: number; noOutput: boolean; outputs: Record<string, string>; }
 export interface AttemptReportInput { duration?: Duration; cpuTime?: Duration; peakMemoryBytes?: number; unenforced?: ReadonlyArray<string>; logBytes?: number; logDroppedBytes?: number; noOutput?: boolean; outputs?: Record<string, string>; }
 export interface LogChunk { execution: string; attempt: number; offset: number; data: Uint8Array; compression: LogChunk_Compression; uncompressedBytes: number; token: string; droppedBytes: number; last: boolean; text: string; standardError: boolean; }
-export interface LogChunkInput { execution?: string; attempt?: number; offset?: number; data?: Uint8Array; compression?: LogChunk_Compression; uncompressedBytes?: number; token?: string; droppedBytes?: number; last?: boolean; text?: string; standardError?: boolean; }
+export interface LogChunkInput { execution?: string; attempt?: number; offset?: number; data?: Uint8Array; compression?: Choice<LogChunk_Compression>; uncompressedBytes?: number; token?: string; droppedBytes?: number; last?: boolean; text?: string; standardError?: boolean; }
 export interface LogLines { lines: LogLine[]; }
 export interface LogLinesInput { lines?: ReadonlyArray<LogLineInput>; }
 export interface Extend { execution: string; token: string; by?: number; }
@@ -530,7 +590,7 @@ export interface WorkResponse_ResultsInput { results?: ReadonlyArray<WorkRespons
 export interface WorkResponse_Beat { confirmedSequence: number; capabilities?: Capabilities; machineVersion: number; stops: StopOrder[]; }
 export interface WorkResponse_BeatInput { confirmedSequence?: number; capabilities?: CapabilitiesInput; machineVersion?: number; stops?: ReadonlyArray<StopOrderInput>; }
 export interface WorkResponse_Drain { deadlineTime?: Date; note: string; }
-export interface WorkResponse_DrainInput { deadlineTime?: Date; note?: string; }
+export interface WorkResponse_DrainInput { deadlineTime?: Date | string; note?: string; }
 export interface WorkResponse_Redirect { address: string; node: string; reason: string; }
 export interface WorkResponse_RedirectInput { address?: string; node?: string; reason?: string; }
 export interface OpenSessionRequest { hello?: Hello; }
@@ -548,15 +608,15 @@ export interface LeaseExecutionsResponseInput { leases?: ReadonlyArray<LeaseInpu
 export interface ExtendLeaseRequest { session: string; lastGrant: number; extend?: Extend; }
 export interface ExtendLeaseRequestInput { session?: string; lastGrant?: number; extend?: ExtendInput; }
 export interface ExtendLeaseResponse { deadlineTime?: Date; }
-export interface ExtendLeaseResponseInput { deadlineTime?: Date; }
+export interface ExtendLeaseResponseInput { deadlineTime?: Date | string; }
 export interface CompleteExecutionRequest { session: string; lastGrant: number; complete?: Complete; }
 export interface CompleteExecutionRequestInput { session?: string; lastGrant?: number; complete?: CompleteInput; }
 export interface CompleteExecutionResponse { state: Execution_State; created: string[]; }
-export interface CompleteExecutionResponseInput { state?: Execution_State; created?: ReadonlyArray<string>; }
+export interface CompleteExecutionResponseInput { state?: Choice<Execution_State>; created?: ReadonlyArray<string>; }
 export interface FailExecutionRequest { session: string; lastGrant: number; fail?: Fail; }
 export interface FailExecutionRequestInput { session?: string; lastGrant?: number; fail?: FailInput; }
 export interface FailExecutionResponse { state: Execution_State; nextAttemptTime?: Date; }
-export interface FailExecutionResponseInput { state?: Execution_State; nextAttemptTime?: Date; }
+export interface FailExecutionResponseInput { state?: Choice<Execution_State>; nextAttemptTime?: Date | string; }
 export interface AppendLogsRequest { session: string; lastGrant: number; chunk?: LogChunk; }
 export interface AppendLogsRequestInput { session?: string; lastGrant?: number; chunk?: LogChunkInput; }
 export interface AppendLogsResponse { nextOffset: number; full: boolean; }
@@ -568,9 +628,9 @@ export interface ReportProgressResponseInput { cancelling?: boolean; }
 export interface CloseSessionRequest { session: string; lastGrant: number; returned: HeldLease[]; reason: string; crash?: CrashReport; }
 export interface CloseSessionRequestInput { session?: string; lastGrant?: number; returned?: ReadonlyArray<HeldLeaseInput>; reason?: string; crash?: CrashReportInput; }
 export interface CrashReport { evidence: CrashReport_Evidence; name: string; host: string; process: number; unstoppedTokens: string[]; }
-export interface CrashReportInput { evidence?: CrashReport_Evidence; name?: string; host?: string; process?: number; unstoppedTokens?: ReadonlyArray<string>; }
+export interface CrashReportInput { evidence?: Choice<CrashReport_Evidence>; name?: string; host?: string; process?: number; unstoppedTokens?: ReadonlyArray<string>; }
 export interface Worker { name: string; id: string; version: number; state: Worker_State; softwareVersion: string; queues: string[]; handlers: HandlerName[]; capacity: number; busy: number; leases: HeldLease[]; seenTime?: Date; isolation: string[]; drain?: WorkResponse_Drain; createTime?: Date; labels: Record<string, string>; creator: string; host: string; process: number; ttl?: number; capabilities?: Capabilities; problem: string; }
-export interface WorkerInput { name?: string; id?: string; version?: number; state?: Worker_State; softwareVersion?: string; queues?: ReadonlyArray<string>; handlers?: ReadonlyArray<HandlerNameInput>; capacity?: number; busy?: number; leases?: ReadonlyArray<HeldLeaseInput>; seenTime?: Date; isolation?: ReadonlyArray<string>; drain?: WorkResponse_DrainInput; createTime?: Date; labels?: Record<string, string>; creator?: string; host?: string; process?: number; ttl?: Duration; capabilities?: CapabilitiesInput; problem?: string; }
+export interface WorkerInput { name?: string; id?: string; version?: number; state?: Choice<Worker_State>; softwareVersion?: string; queues?: ReadonlyArray<string>; handlers?: ReadonlyArray<HandlerNameInput>; capacity?: number; busy?: number; leases?: ReadonlyArray<HeldLeaseInput>; seenTime?: Date | string; isolation?: ReadonlyArray<string>; drain?: WorkResponse_DrainInput; createTime?: Date | string; labels?: Record<string, string>; creator?: string; host?: string; process?: number; ttl?: Duration; capabilities?: CapabilitiesInput; problem?: string; }
 export interface ListWorkersRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
 export interface ListWorkersRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; }
 export interface ListWorkersResponse { workers: Worker[]; nextPageToken: string; counts: Count[]; note?: ListNote; }
@@ -582,15 +642,15 @@ export interface DrainWorkerRequestInput { worker?: string; deadline?: Duration;
 export interface InheritedValues { schema?: any; values?: any; }
 export interface InheritedValuesInput { schema?: unknown; values?: unknown; }
 export interface ReportRunRequest { job: string; runId: string; host: string; startTime?: Date; duration?: number; exitCode: number; signal: number; lost: boolean; error: string; log: Uint8Array; noOutput: boolean; validateOnly: boolean; logText: string; }
-export interface ReportRunRequestInput { job?: string; runId?: string; host?: string; startTime?: Date; duration?: Duration; exitCode?: number; signal?: number; lost?: boolean; error?: string; log?: Uint8Array; noOutput?: boolean; validateOnly?: boolean; logText?: string; }
+export interface ReportRunRequestInput { job?: string; runId?: string; host?: string; startTime?: Date | string; duration?: Duration; exitCode?: number; signal?: number; lost?: boolean; error?: string; log?: Uint8Array; noOutput?: boolean; validateOnly?: boolean; logText?: string; }
 export interface ReportRunResponse { execution: string; }
 export interface ReportRunResponseInput { execution?: string; }
 export interface Queue { name: string; version: number; description: string; concurrency: number; rate?: RateLimit; pause?: Pause; weights: Queue_FairnessWeight[]; windows: ExclusionWindow[]; depthLimit: number; depthLimitPerKey: number; concurrencyPerKey: number; createTime?: Date; updateTime?: Date; labels: Record<string, string>; pending: number; running: number; delayed: number; blocked: number; depths: Queue_Depth[]; oldestPendingTime?: Date; workers: number; nextWindow?: TimeRange; }
-export interface QueueInput { name?: string; version?: number; description?: string; concurrency?: number; rate?: RateLimitInput; pause?: PauseInput; weights?: ReadonlyArray<Queue_FairnessWeightInput>; windows?: ReadonlyArray<ExclusionWindowInput>; depthLimit?: number; depthLimitPerKey?: number; concurrencyPerKey?: number; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; pending?: number; running?: number; delayed?: number; blocked?: number; depths?: ReadonlyArray<Queue_DepthInput>; oldestPendingTime?: Date; workers?: number; nextWindow?: TimeRangeInput; }
+export interface QueueInput { name?: string; version?: number; description?: string; concurrency?: number; rate?: RateLimitInput | `${number}/${string}`; pause?: PauseInput; weights?: ReadonlyArray<Queue_FairnessWeightInput>; windows?: ReadonlyArray<ExclusionWindowInput>; depthLimit?: number; depthLimitPerKey?: number; concurrencyPerKey?: number; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; pending?: number; running?: number; delayed?: number; blocked?: number; depths?: ReadonlyArray<Queue_DepthInput>; oldestPendingTime?: Date | string; workers?: number; nextWindow?: TimeRangeInput; }
 export interface Queue_FairnessWeight { key: string; weight: number; }
 export interface Queue_FairnessWeightInput { key?: string; weight?: number; }
 export interface Queue_Depth { reason: string; count: number; oldestTime?: Date; }
-export interface Queue_DepthInput { reason?: string; count?: number; oldestTime?: Date; }
+export interface Queue_DepthInput { reason?: string; count?: number; oldestTime?: Date | string; }
 export interface GetQueueRequest { queue: string; }
 export interface GetQueueRequestInput { queue?: string; }
 export interface ListQueuesRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; }
@@ -600,7 +660,7 @@ export interface ListQueuesResponseInput { queues?: ReadonlyArray<QueueInput>; n
 export interface UpdateQueueRequest { queue?: Queue; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
 export interface UpdateQueueRequestInput { queue?: QueueInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
 export interface PauseQueueRequest { queue: string; note: string; untilTime?: Date; permanent: boolean; }
-export interface PauseQueueRequestInput { queue?: string; note?: string; untilTime?: Date; permanent?: boolean; }
+export interface PauseQueueRequestInput { queue?: string; note?: string; untilTime?: Date | string; permanent?: boolean; }
 export interface ResumeQueueRequest { queue: string; }
 export interface ResumeQueueRequestInput { queue?: string; }
 export interface PurgeQueueRequest { queue: string; filter: string; validateOnly: boolean; }
@@ -608,7 +668,7 @@ export interface PurgeQueueRequestInput { queue?: string; filter?: string; valid
 export interface ReprioritizeQueueRequest { queue: string; filter: string; priority: number; validateOnly: boolean; }
 export interface ReprioritizeQueueRequestInput { queue?: string; filter?: string; priority?: number; validateOnly?: boolean; }
 export interface Pool { name: string; id: string; version: number; description: string; units: number; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; unitsInUse: number; unitsReserved: number; holders: string[]; waiting: number; }
-export interface PoolInput { name?: string; id?: string; version?: number; description?: string; units?: number; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; unitsInUse?: number; unitsReserved?: number; holders?: ReadonlyArray<string>; waiting?: number; }
+export interface PoolInput { name?: string; id?: string; version?: number; description?: string; units?: number; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; unitsInUse?: number; unitsReserved?: number; holders?: ReadonlyArray<string>; waiting?: number; }
 export interface CreatePoolRequest { pool?: Pool; validateOnly: boolean; }
 export interface CreatePoolRequestInput { pool?: PoolInput; validateOnly?: boolean; }
 export interface GetPoolRequest { pool: string; }
@@ -622,7 +682,7 @@ export interface UpdatePoolRequestInput { pool?: PoolInput; updateMask?: FieldMa
 export interface DeletePoolRequest { pool: string; expectedVersion: number; validateOnly: boolean; }
 export interface DeletePoolRequestInput { pool?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface HoldRecord { id: string; scope: Hold_Scope; name: string; execution: string; job: string; queue: string; startTime?: Date; untilTime?: Date; }
-export interface HoldRecordInput { id?: string; scope?: Hold_Scope; name?: string; execution?: string; job?: string; queue?: string; startTime?: Date; untilTime?: Date; }
+export interface HoldRecordInput { id?: string; scope?: Choice<Hold_Scope>; name?: string; execution?: string; job?: string; queue?: string; startTime?: Date | string; untilTime?: Date | string; }
 export interface ListHoldsRequest { pageSize: number; pageToken: string; filter: string; }
 export interface ListHoldsRequestInput { pageSize?: number; pageToken?: string; filter?: string; }
 export interface ListHoldsResponse { holds: HoldRecord[]; nextPageToken: string; }
@@ -630,9 +690,9 @@ export interface ListHoldsResponseInput { holds?: ReadonlyArray<HoldRecordInput>
 export interface ReleaseHoldRequest { hold: string; }
 export interface ReleaseHoldRequestInput { hold?: string; }
 export interface FreezeRequest { scope: FreezeRequest_Scope; filter: string; note: string; untilTime?: Date; validateOnly: boolean; permanent: boolean; }
-export interface FreezeRequestInput { scope?: FreezeRequest_Scope; filter?: string; note?: string; untilTime?: Date; validateOnly?: boolean; permanent?: boolean; }
+export interface FreezeRequestInput { scope?: Choice<FreezeRequest_Scope>; filter?: string; note?: string; untilTime?: Date | string; validateOnly?: boolean; permanent?: boolean; }
 export interface FreezeRecord { id: string; scope: FreezeRequest_Scope; filter: string; pause?: Pause; endTime?: Date; endedBy: string; leftOut: number; touches: number; madeUp: number; }
-export interface FreezeRecordInput { id?: string; scope?: FreezeRequest_Scope; filter?: string; pause?: PauseInput; endTime?: Date; endedBy?: string; leftOut?: number; touches?: number; madeUp?: number; }
+export interface FreezeRecordInput { id?: string; scope?: Choice<FreezeRequest_Scope>; filter?: string; pause?: PauseInput; endTime?: Date | string; endedBy?: string; leftOut?: number; touches?: number; madeUp?: number; }
 export interface UnfreezeRequest { freeze: string; makeUp: boolean; }
 export interface UnfreezeRequestInput { freeze?: string; makeUp?: boolean; }
 export interface ListFreezesRequest { pageSize: number; pageToken: string; includeEnded: boolean; }
@@ -640,15 +700,15 @@ export interface ListFreezesRequestInput { pageSize?: number; pageToken?: string
 export interface ListFreezesResponse { freezes: FreezeRecord[]; nextPageToken: string; }
 export interface ListFreezesResponseInput { freezes?: ReadonlyArray<FreezeRecordInput>; nextPageToken?: string; }
 export interface ClusterMember { name: string; id: number; role: ClusterMember_Role; voter: boolean; address: string; up: boolean; seenTime?: Date; applied: number; committed: number; persisted: number; lag: number; logBytes: number; stateBytes: number; version: string; workers: number; workersBusy: number; uptime?: number; incarnation: string; snapshotPercent: number; promotes: boolean; replaces: number; roundTrip?: number; term: number; draining: boolean; match: number; agreedIndex: number; sinceTime?: Date; freeBytes: number; disk: ClusterMember_DiskLevel; slowTurns: Count[]; certificateEndTime?: Date; transport: ClusterMember_Transport; consoleUrl: string; certificates: CertificateTerm[]; impairment: ClusterMember_Impairment; syncDuration?: number; remaining?: number; }
-export interface ClusterMemberInput { name?: string; id?: number; role?: ClusterMember_Role; voter?: boolean; address?: string; up?: boolean; seenTime?: Date; applied?: number; committed?: number; persisted?: number; lag?: number; logBytes?: number; stateBytes?: number; version?: string; workers?: number; workersBusy?: number; uptime?: Duration; incarnation?: string; snapshotPercent?: number; promotes?: boolean; replaces?: number; roundTrip?: Duration; term?: number; draining?: boolean; match?: number; agreedIndex?: number; sinceTime?: Date; freeBytes?: number; disk?: ClusterMember_DiskLevel; slowTurns?: ReadonlyArray<CountInput>; certificateEndTime?: Date; transport?: ClusterMember_Transport; consoleUrl?: string; certificates?: ReadonlyArray<CertificateTermInput>; impairment?: ClusterMember_Impairment; syncDuration?: Duration; remaining?: Duration; }
+export interface ClusterMemberInput { name?: string; id?: number; role?: Choice<ClusterMember_Role>; voter?: boolean; address?: string; up?: boolean; seenTime?: Date | string; applied?: number; committed?: number; persisted?: number; lag?: number; logBytes?: number; stateBytes?: number; version?: string; workers?: number; workersBusy?: number; uptime?: Duration; incarnation?: string; snapshotPercent?: number; promotes?: boolean; replaces?: number; roundTrip?: Duration; term?: number; draining?: boolean; match?: number; agreedIndex?: number; sinceTime?: Date | string; freeBytes?: number; disk?: Choice<ClusterMember_DiskLevel>; slowTurns?: ReadonlyArray<CountInput>; certificateEndTime?: Date | string; transport?: Choice<ClusterMember_Transport>; consoleUrl?: string; certificates?: ReadonlyArray<CertificateTermInput>; impairment?: Choice<ClusterMember_Impairment>; syncDuration?: Duration; remaining?: Duration; }
 export interface CertificateTerm { use: CertificateTerm_Use; subject: string; startTime?: Date; endTime?: Date; }
-export interface CertificateTermInput { use?: CertificateTerm_Use; subject?: string; startTime?: Date; endTime?: Date; }
+export interface CertificateTermInput { use?: Choice<CertificateTerm_Use>; subject?: string; startTime?: Date | string; endTime?: Date | string; }
 export interface GetStatusRequest { local: boolean; alerts: boolean; omitJobs: boolean; }
 export interface GetStatusRequestInput { local?: boolean; alerts?: boolean; omitJobs?: boolean; }
 export interface Alert { kind: Alert_Kind; subject: string; message: string; nextStep: string; time?: Date; health?: JobHealth; }
-export interface AlertInput { kind?: Alert_Kind; subject?: string; message?: string; nextStep?: string; time?: Date; health?: JobHealthInput; }
+export interface AlertInput { kind?: Choice<Alert_Kind>; subject?: string; message?: string; nextStep?: string; time?: Date | string; health?: JobHealthInput; }
 export interface ClusterStatus { cluster: string; leader: string; term: number; leaderSinceTime?: Date; members: ClusterMember[]; voters: number; votersUp: number; tolerates: number; queues: Queue[]; deadLetters: number; lateP99?: number; freezes: FreezeRecord[]; held: boolean; node: string; machineVersion: number; zones: string; time?: Date; committed: number; executions: Count[]; warnings: string[]; changeInProgress: boolean; schedules: number; jobs: number; workers: number; events: number; idempotencyKeys: number; maxIdempotencyKeys: number; alerts: Alert[]; alertCounts: Count[]; warningDetails: Warning[]; stallDuration?: number; lastBackupTime?: Date; }
-export interface ClusterStatusInput { cluster?: string; leader?: string; term?: number; leaderSinceTime?: Date; members?: ReadonlyArray<ClusterMemberInput>; voters?: number; votersUp?: number; tolerates?: number; queues?: ReadonlyArray<QueueInput>; deadLetters?: number; lateP99?: Duration; freezes?: ReadonlyArray<FreezeRecordInput>; held?: boolean; node?: string; machineVersion?: number; zones?: string; time?: Date; committed?: number; executions?: ReadonlyArray<CountInput>; warnings?: ReadonlyArray<string>; changeInProgress?: boolean; schedules?: number; jobs?: number; workers?: number; events?: number; idempotencyKeys?: number; maxIdempotencyKeys?: number; alerts?: ReadonlyArray<AlertInput>; alertCounts?: ReadonlyArray<CountInput>; warningDetails?: ReadonlyArray<WarningInput>; stallDuration?: Duration; lastBackupTime?: Date; }
+export interface ClusterStatusInput { cluster?: string; leader?: string; term?: number; leaderSinceTime?: Date | string; members?: ReadonlyArray<ClusterMemberInput>; voters?: number; votersUp?: number; tolerates?: number; queues?: ReadonlyArray<QueueInput>; deadLetters?: number; lateP99?: Duration; freezes?: ReadonlyArray<FreezeRecordInput>; held?: boolean; node?: string; machineVersion?: number; zones?: string; time?: Date | string; committed?: number; executions?: ReadonlyArray<CountInput>; warnings?: ReadonlyArray<string>; changeInProgress?: boolean; schedules?: number; jobs?: number; workers?: number; events?: number; idempotencyKeys?: number; maxIdempotencyKeys?: number; alerts?: ReadonlyArray<AlertInput>; alertCounts?: ReadonlyArray<CountInput>; warningDetails?: ReadonlyArray<WarningInput>; stallDuration?: Duration; lastBackupTime?: Date | string; }
 export interface ListMembersRequest {  }
 export interface ListMembersRequestInput {  }
 export interface ListMembersResponse { members: ClusterMember[]; configurationIndex: number; joint: boolean; }
@@ -668,7 +728,7 @@ export interface RemoveMemberRequestInput { member?: string; validateOnly?: bool
 export interface ReplaceMemberRequest { member: string; address: string; name: string; validateOnly: boolean; expectedConfigurationIndex: number; }
 export interface ReplaceMemberRequestInput { member?: string; address?: string; name?: string; validateOnly?: boolean; expectedConfigurationIndex?: number; }
 export interface ReplaceMemberResponse { step: ReplaceMemberResponse_Step; member?: ClusterMember; configurationIndex: number; }
-export interface ReplaceMemberResponseInput { step?: ReplaceMemberResponse_Step; member?: ClusterMemberInput; configurationIndex?: number; }
+export interface ReplaceMemberResponseInput { step?: Choice<ReplaceMemberResponse_Step>; member?: ClusterMemberInput; configurationIndex?: number; }
 export interface TransferLeadershipRequest { member: string; }
 export interface TransferLeadershipRequestInput { member?: string; }
 export interface TransferLeadershipResponse { leader: string; term: number; took?: number; }
@@ -682,25 +742,25 @@ export interface CheckConsistencyResponse_NodeDigestInput { node?: string; diges
 export interface ConfirmTimeRequest { validateOnly: boolean; }
 export interface ConfirmTimeRequestInput { validateOnly?: boolean; }
 export interface ConfirmTimeResponse { previousTime?: Date; time?: Date; }
-export interface ConfirmTimeResponseInput { previousTime?: Date; time?: Date; }
+export interface ConfirmTimeResponseInput { previousTime?: Date | string; time?: Date | string; }
 export interface ReleaseRequest { validateOnly: boolean; makeUp: ReleaseRequest_MakeUp; rerunRunning: boolean; lossTime?: Date; }
-export interface ReleaseRequestInput { validateOnly?: boolean; makeUp?: ReleaseRequest_MakeUp; rerunRunning?: boolean; lossTime?: Date; }
+export interface ReleaseRequestInput { validateOnly?: boolean; makeUp?: Choice<ReleaseRequest_MakeUp>; rerunRunning?: boolean; lossTime?: Date | string; }
 export interface ReleaseResponse { held: boolean; snapshotTime?: Date; running: string[]; dueTimes: number; range?: TimeRange; possibleRuns: ReleaseResponse_PossibleRuns[]; possibleRunCount: number; }
-export interface ReleaseResponseInput { held?: boolean; snapshotTime?: Date; running?: ReadonlyArray<string>; dueTimes?: number; range?: TimeRangeInput; possibleRuns?: ReadonlyArray<ReleaseResponse_PossibleRunsInput>; possibleRunCount?: number; }
+export interface ReleaseResponseInput { held?: boolean; snapshotTime?: Date | string; running?: ReadonlyArray<string>; dueTimes?: number; range?: TimeRangeInput; possibleRuns?: ReadonlyArray<ReleaseResponse_PossibleRunsInput>; possibleRunCount?: number; }
 export interface ReleaseResponse_PossibleRuns { job: string; schedule: string; count: number; firstTime?: Date; lastTime?: Date; }
-export interface ReleaseResponse_PossibleRunsInput { job?: string; schedule?: string; count?: number; firstTime?: Date; lastTime?: Date; }
+export interface ReleaseResponse_PossibleRunsInput { job?: string; schedule?: string; count?: number; firstTime?: Date | string; lastTime?: Date | string; }
 export interface UpdateZonesRequest { bundle: Uint8Array; force: boolean; validateOnly: boolean; }
 export interface UpdateZonesRequestInput { bundle?: Uint8Array; force?: boolean; validateOnly?: boolean; }
 export interface UpdateZonesResponse { zones?: ZoneData; moves: UpdateZonesResponse_Move[]; }
 export interface UpdateZonesResponseInput { zones?: ZoneDataInput; moves?: ReadonlyArray<UpdateZonesResponse_MoveInput>; }
 export interface UpdateZonesResponse_Move { schedule: string; beforeTime?: Date; afterTime?: Date; }
-export interface UpdateZonesResponse_MoveInput { schedule?: string; beforeTime?: Date; afterTime?: Date; }
+export interface UpdateZonesResponse_MoveInput { schedule?: string; beforeTime?: Date | string; afterTime?: Date | string; }
 export interface GetZonesRequest {  }
 export interface GetZonesRequestInput {  }
 export interface ZoneData { hash: string; release: string; zones: number; names: string[]; }
 export interface ZoneDataInput { hash?: string; release?: string; zones?: number; names?: ReadonlyArray<string>; }
 export interface Event { id: string; offset: number; name: string; payload?: any; contentType: string; source: string; key: string; time?: Date; causation: string; correlation: string; system: boolean; replayed: boolean; creator: string; headers: Record<string, string>; executions: string[]; trace?: TraceContext; redacted: string[]; notBeforeTime?: Date; }
-export interface EventInput { id?: string; offset?: number; name?: string; payload?: unknown; contentType?: string; source?: string; key?: string; time?: Date; causation?: string; correlation?: string; system?: boolean; replayed?: boolean; creator?: string; headers?: Record<string, string>; executions?: ReadonlyArray<string>; trace?: TraceContextInput; redacted?: ReadonlyArray<string>; notBeforeTime?: Date; }
+export interface EventInput { id?: string; offset?: number; name?: string; payload?: unknown; contentType?: string; source?: string; key?: string; time?: Date | string; causation?: string; correlation?: string; system?: boolean; replayed?: boolean; creator?: string; headers?: Record<string, string>; executions?: ReadonlyArray<string>; trace?: TraceContextInput; redacted?: ReadonlyArray<string>; notBeforeTime?: Date | string; }
 export interface PublishEventsRequest { events: EventDraft[]; validateOnly: boolean; }
 export interface PublishEventsRequestInput { events?: ReadonlyArray<EventDraftInput>; validateOnly?: boolean; }
 export interface PublishEventsResponse { items: PublishEventsResponse_Item[]; challenge: string; }
@@ -718,7 +778,7 @@ export interface ListEventsRequestInput { pageSize?: number; pageToken?: string;
 export interface ListEventsResponse { events: Event[]; nextPageToken: string; counts: Count[]; note?: ListNote; firstOffset: number; lastOffset: number; delayedCount: number; }
 export interface ListEventsResponseInput { events?: ReadonlyArray<EventInput>; nextPageToken?: string; counts?: ReadonlyArray<CountInput>; note?: ListNoteInput; firstOffset?: number; lastOffset?: number; delayedCount?: number; }
 export interface SubscribeRequest { offset?: number; startTime?: Date; filter?: EventFilter; historyOnly: boolean; progressMarks: boolean; }
-export interface SubscribeRequestInput { offset?: number; startTime?: Date; filter?: EventFilterInput; historyOnly?: boolean; progressMarks?: boolean; }
+export interface SubscribeRequestInput { offset?: number; startTime?: Date | string; filter?: EventFilterInput | string; historyOnly?: boolean; progressMarks?: boolean; }
 export interface SubscribeResponse { event?: Event; gap?: SubscribeResponse_Gap; mark?: SubscribeResponse_Mark; }
 export interface SubscribeResponseInput { event?: EventInput; gap?: SubscribeResponse_GapInput; mark?: SubscribeResponse_MarkInput; }
 export interface SubscribeResponse_Gap { firstOffset: number; lastOffset: number; reason: string; count: number; }
@@ -732,13 +792,13 @@ export interface TraceEventResponseInput { nodes?: ReadonlyArray<TraceEventRespo
 export interface TraceEventResponse_Node { id: string; parent: string; depth: number; event?: TraceEventResponse_TracedEvent; execution?: TraceEventResponse_TracedExecution; stopped?: string; }
 export interface TraceEventResponse_NodeInput { id?: string; parent?: string; depth?: number; event?: TraceEventResponse_TracedEventInput; execution?: TraceEventResponse_TracedExecutionInput; stopped?: string; }
 export interface TraceEventResponse_TracedEvent { name: string; offset: number; key: string; time?: Date; }
-export interface TraceEventResponse_TracedEventInput { name?: string; offset?: number; key?: string; time?: Date; }
+export interface TraceEventResponse_TracedEventInput { name?: string; offset?: number; key?: string; time?: Date | string; }
 export interface TraceEventResponse_TracedExecution { job: string; state: string; duration?: number; schedule: string; dueTime?: Date; lateness?: number; error: string; }
-export interface TraceEventResponse_TracedExecutionInput { job?: string; state?: string; duration?: Duration; schedule?: string; dueTime?: Date; lateness?: Duration; error?: string; }
+export interface TraceEventResponse_TracedExecutionInput { job?: string; state?: string; duration?: Duration; schedule?: string; dueTime?: Date | string; lateness?: Duration; error?: string; }
 export interface ReplayEventsRequest { firstOffset: number; lastOffset: number; range?: TimeRange; filter?: EventFilter; consumer?: string; job?: string; rate?: RateLimit; validateOnly: boolean; }
-export interface ReplayEventsRequestInput { firstOffset?: number; lastOffset?: number; range?: TimeRangeInput; filter?: EventFilterInput; consumer?: string; job?: string; rate?: RateLimitInput; validateOnly?: boolean; }
+export interface ReplayEventsRequestInput { firstOffset?: number; lastOffset?: number; range?: TimeRangeInput; filter?: EventFilterInput | string; consumer?: string; job?: string; rate?: RateLimitInput | `${number}/${string}`; validateOnly?: boolean; }
 export interface EventType { name: string; id: string; version: number; description: string; schema?: any; retention?: Retention_Rule; hardCapBytes: number; consumersWin: boolean; module: string; owner: string; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; firstOffset: number; count: number; bytes: number; system: boolean; emitters: string[]; listeners: string[]; consumers: string[]; warnings: string[]; }
-export interface EventTypeInput { name?: string; id?: string; version?: number; description?: string; schema?: unknown; retention?: Retention_RuleInput; hardCapBytes?: number; consumersWin?: boolean; module?: string; owner?: string; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; firstOffset?: number; count?: number; bytes?: number; system?: boolean; emitters?: ReadonlyArray<string>; listeners?: ReadonlyArray<string>; consumers?: ReadonlyArray<string>; warnings?: ReadonlyArray<string>; }
+export interface EventTypeInput { name?: string; id?: string; version?: number; description?: string; schema?: unknown; retention?: Retention_RuleInput; hardCapBytes?: Size; consumersWin?: boolean; module?: string; owner?: string; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; firstOffset?: number; count?: number; bytes?: number; system?: boolean; emitters?: ReadonlyArray<string>; listeners?: ReadonlyArray<string>; consumers?: ReadonlyArray<string>; warnings?: ReadonlyArray<string>; }
 export interface CreateEventTypeRequest { eventType?: EventType; validateOnly: boolean; }
 export interface CreateEventTypeRequestInput { eventType?: EventTypeInput; validateOnly?: boolean; }
 export interface GetEventTypeRequest { eventType: string; }
@@ -754,8 +814,8 @@ export interface DeleteEventTypeRequestInput { eventType?: string; expectedVersi
 export interface Consumer { name: string; id: string; version: number; mode: Consumer_Mode; filter?: EventFilter; maxInFlight: number; maxDeliveries: number; acknowledgeTimeout?: number; backoff?: RetryPolicy; description: string; pause?: Pause; job: string; coalesce: boolean; reenter: number; laggingAfter?: number; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; startOffset?: number; startTime?: Date; acknowledgedOffset: number; deliveredOffset: number; lag: number; inFlight: number; deadLetters: number; oldestPendingTime?: Date; cutTime?: Date; redeliveries: number; lost: number; counting: boolean; acknowledged: number; coalesced: number; waiting: string; lastDeliveryTime?: Date; lagging: boolean; author: string; expiredDeadLetters: number; }
 export interface ConsumerInput {
   /** The name of the consumer. Required. */ name?: string;
-  /** The order in which events are delivered. The default is KEYED. */ mode?: Consumer_Mode;
-  /** The events that the consumer receives. */ filter?: EventFilterInput;
+  /** The order in which events are delivered. The default is KEYED. */ mode?: Choice<Consumer_Mode>;
+  /** The events that the consumer receives. */ filter?: EventFilterInput | string;
   /** The maximum number of unacknowledged deliveries, at most 10,000. The default is 1,000. */ maxInFlight?: number;
   /** The number of delivery attempts before an event becomes a dead letter. The default is 10, or 1 for a consumer with a job, because the job has its own retries. */ maxDeliveries?: number;
   /** How long a client has to acknowledge a delivery, from 100 milliseconds to 24 hours. The default is 30 seconds. */ acknowledgeTimeout?: Duration;
@@ -767,7 +827,7 @@ export interface ConsumerInput {
   /** The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes. */ laggingAfter?: Duration;
   /** Labels for finding the consumer in lists. */ labels?: Record<string, string>;
   /** The offset at which a new consumer starts. 0 means the next event that is published, and 1 means the oldest stored event. */ startOffset?: number;
-  /** The time at which a new consumer starts. */ startTime?: Date; }
+  /** The time at which a new consumer starts. */ startTime?: Date | string; }
 export interface CreateConsumerRequest { consumer?: Consumer; validateOnly: boolean; }
 export interface CreateConsumerRequestInput { consumer?: ConsumerInput; validateOnly?: boolean; }
 export interface GetConsumerRequest { consumer: string; }
@@ -781,13 +841,13 @@ export interface UpdateConsumerRequestInput { consumer?: ConsumerInput; updateMa
 export interface DeleteConsumerRequest { consumer: string; expectedVersion: number; validateOnly: boolean; }
 export interface DeleteConsumerRequestInput { consumer?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface PauseConsumerRequest { consumer: string; note: string; untilTime?: Date; }
-export interface PauseConsumerRequestInput { consumer?: string; note?: string; untilTime?: Date; }
+export interface PauseConsumerRequestInput { consumer?: string; note?: string; untilTime?: Date | string; }
 export interface ResumeConsumerRequest { consumer: string; }
 export interface ResumeConsumerRequestInput { consumer?: string; }
 export interface SeekConsumerRequest { consumer: string; offset?: number; time?: Date; expectedVersion: number; }
-export interface SeekConsumerRequestInput { consumer?: string; offset?: number; time?: Date; expectedVersion?: number; }
+export interface SeekConsumerRequestInput { consumer?: string; offset?: number; time?: Date | string; expectedVersion?: number; }
 export interface Delivery { event?: Event; token: string; count: number; deadlineTime?: Date; acknowledgeTimeout?: number; }
-export interface DeliveryInput { event?: EventInput; token?: string; count?: number; deadlineTime?: Date; acknowledgeTimeout?: Duration; }
+export interface DeliveryInput { event?: EventInput; token?: string; count?: number; deadlineTime?: Date | string; acknowledgeTimeout?: Duration; }
 export interface FetchRequest { consumer: string; count: number; wait?: number; }
 export interface FetchRequestInput { consumer?: string; count?: number; wait?: Duration; }
 export interface FetchResponse { deliveries: Delivery[]; gap?: SubscribeResponse_Gap; }
@@ -823,9 +883,9 @@ export interface ReleaseDeliveriesResponseInput { unknown?: ReadonlyArray<Delive
 export interface ExtendDeliveriesRequest { consumer: string; marks: DeliveryMark[]; duration?: number; }
 export interface ExtendDeliveriesRequestInput { consumer?: string; marks?: ReadonlyArray<DeliveryMarkInput>; duration?: Duration; }
 export interface ExtendDeliveriesResponse { unknown: DeliveryMark[]; deadlineTime?: Date; }
-export interface ExtendDeliveriesResponseInput { unknown?: ReadonlyArray<DeliveryMarkInput>; deadlineTime?: Date; }
+export interface ExtendDeliveriesResponseInput { unknown?: ReadonlyArray<DeliveryMarkInput>; deadlineTime?: Date | string; }
 export interface DeadLetter { event?: Event; deliveries: number; reason: string; time?: Date; }
-export interface DeadLetterInput { event?: EventInput; deliveries?: number; reason?: string; time?: Date; }
+export interface DeadLetterInput { event?: EventInput; deliveries?: number; reason?: string; time?: Date | string; }
 export interface ListDeadLettersRequest { pageSize: number; pageToken: string; filter: string; orderBy: string; consumer: string; }
 export interface ListDeadLettersRequestInput { pageSize?: number; pageToken?: string; filter?: string; orderBy?: string; consumer?: string; }
 export interface ListDeadLettersResponse { deadLetters: DeadLetter[]; nextPageToken: string; }
@@ -835,9 +895,9 @@ export interface RequeueDeadLettersRequestInput { consumer?: string; selection?:
 export interface DiscardDeadLettersRequest { consumer: string; selection?: Selection; validateOnly: boolean; }
 export interface DiscardDeadLettersRequestInput { consumer?: string; selection?: SelectionInput; validateOnly?: boolean; }
 export interface Host { name: string; state: Host_State; awayTime?: Date; awayReason: Host_AwayReason; workers: string[]; capacity: number; running: number; softwareVersion: string; bootTime?: Date; expireTime?: Date; jobs: string[]; createTime?: Date; labels: Record<string, string>; maintenance?: Pause; drained: boolean; work: Host_Work[]; connection?: HostConnection; connectionTest?: ConnectionTest; definition?: AddHostRequest; aliases: string[]; owners?: HostOwners; }
-export interface HostInput { name?: string; state?: Host_State; awayTime?: Date; awayReason?: Host_AwayReason; workers?: ReadonlyArray<string>; capacity?: number; running?: number; softwareVersion?: string; bootTime?: Date; expireTime?: Date; jobs?: ReadonlyArray<string>; createTime?: Date; labels?: Record<string, string>; maintenance?: PauseInput; drained?: boolean; work?: ReadonlyArray<Host_WorkInput>; connection?: HostConnectionInput; connectionTest?: ConnectionTestInput; definition?: AddHostRequestInput; aliases?: ReadonlyArray<string>; owners?: HostOwnersInput; }
+export interface HostInput { name?: string; state?: Choice<Host_State>; awayTime?: Date | string; awayReason?: Choice<Host_AwayReason>; workers?: ReadonlyArray<string>; capacity?: number; running?: number; softwareVersion?: string; bootTime?: Date | string; expireTime?: Date | string; jobs?: ReadonlyArray<string>; createTime?: Date | string; labels?: Record<string, string>; maintenance?: PauseInput; drained?: boolean; work?: ReadonlyArray<Host_WorkInput>; connection?: HostConnectionInput; connectionTest?: ConnectionTestInput; definition?: AddHostRequestInput; aliases?: ReadonlyArray<string>; owners?: HostOwnersInput; }
 export interface Host_Work { execution: string; job: string; startTime?: Date; usualEndTime?: Date; obstacle: string; }
-export interface Host_WorkInput { execution?: string; job?: string; startTime?: Date; usualEndTime?: Date; obstacle?: string; }
+export interface Host_WorkInput { execution?: string; job?: string; startTime?: Date | string; usualEndTime?: Date | string; obstacle?: string; }
 export interface HostOwners { teams: string[]; shared: boolean; }
 export interface HostOwnersInput { teams?: ReadonlyArray<string>; shared?: boolean; }
 export interface AssignHostRequest { host: string; owners?: HostOwners; validateOnly: boolean; }
@@ -847,7 +907,7 @@ export interface AssignHostResponseInput { warnings?: ReadonlyArray<string>; }
 export interface HostConnection { launcher: string; options: Record<string, string>; secret: string; workerSelector: string; users: string[]; }
 export interface HostConnectionInput { launcher?: string; options?: Record<string, string>; secret?: string; workerSelector?: string; users?: ReadonlyArray<string>; }
 export interface ConnectionTest { execution: string; endTime?: Date; error: string; hostKey: string; }
-export interface ConnectionTestInput { execution?: string; endTime?: Date; error?: string; hostKey?: string; }
+export interface ConnectionTestInput { execution?: string; endTime?: Date | string; error?: string; hostKey?: string; }
 export interface AddHostRequest { host: string; labels: Record<string, string>; connection?: HostConnection; replace: boolean; validateOnly: boolean; owners?: HostOwners; }
 export interface AddHostRequestInput { host?: string; labels?: Record<string, string>; connection?: HostConnectionInput; replace?: boolean; validateOnly?: boolean; owners?: HostOwnersInput; }
 export interface AddHostResponse { testExecution: string; warnings: string[]; }
@@ -859,13 +919,13 @@ export interface ListHostsResponseInput { hosts?: ReadonlyArray<HostInput>; next
 export interface GetHostRequest { host: string; }
 export interface GetHostRequestInput { host?: string; }
 export interface DrainHostRequest { host: string; note: string; untilTime?: Date; permanent: boolean; holdSteps: boolean; }
-export interface DrainHostRequestInput { host?: string; note?: string; untilTime?: Date; permanent?: boolean; holdSteps?: boolean; }
+export interface DrainHostRequestInput { host?: string; note?: string; untilTime?: Date | string; permanent?: boolean; holdSteps?: boolean; }
 export interface ResumeHostRequest { host: string; }
 export interface ResumeHostRequestInput { host?: string; }
 export interface PreviewDrainRequest { host: string; duration?: number; }
 export interface PreviewDrainRequestInput { host?: string; duration?: Duration; }
 export interface PreviewDrainResponse { host?: Host; runs: ForecastResponse_Item[]; runCount: number; quietTime?: Date; searchEndTime?: Date; }
-export interface PreviewDrainResponseInput { host?: HostInput; runs?: ReadonlyArray<ForecastResponse_ItemInput>; runCount?: number; quietTime?: Date; searchEndTime?: Date; }
+export interface PreviewDrainResponseInput { host?: HostInput; runs?: ReadonlyArray<ForecastResponse_ItemInput>; runCount?: number; quietTime?: Date | string; searchEndTime?: Date | string; }
 export interface ForgetHostRequest { host: string; }
 export interface ForgetHostRequestInput { host?: string; }
 export interface ForgetHostResponse { warnings: string[]; }
@@ -886,21 +946,21 @@ export interface JobInput {
   /** When the job runs: a cron expression (minute, hour, day, month and weekday), `@every 10m`, `@daily` or `@reboot`.  This field is the job's schedule named `default`. Clearing it deletes that schedule. */ schedule?: string;
   /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ zone?: string;
   /** Labels for finding the job in lists. */ labels?: Record<string, string>;
-  /** The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced. */ rate?: RateLimitInput;
-  /** What happens to a new execution when another one already holds its deduplication key.  If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other. */ deduplication?: DeduplicationInput;
+  /** The maximum rate at which attempts start, such as 10/s or 100/5m. Starts are evenly spaced. */ rate?: RateLimitInput | `${number}/${string}`;
+  /** What happens to a new execution when another one already holds its deduplication key.  If `key_pointer` is not set, all of the job's executions that are requested without a `dedup_key` count as duplicates of each other. */ deduplication?: DeduplicationInput | Choice<Deduplication_Conflict>;
   /** The workers that may run the job. */ placement?: PlacementInput;
-  /** How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one. */ target?: TargetInput;
+  /** How many of the matching hosts run the job: `all`, a number, or `one` (an ordinary run on a single host). Default: one. */ target?: TargetInput | number | "all" | "one";
   /** Resource limits for each attempt. */ resources?: ResourceLimitsInput;
   /** A JSON Schema (2020-12) that every payload must satisfy.  A top-level property with `"x-variable": true` is a parameter: the job receives its value, or else its `default`, in the environment variable of that name. */ payloadSchema?: unknown;
-  /** Make each execution wait until somebody with this role approves it. */ approval?: ApprovalInput;
+  /** Make each execution wait until somebody with this role approves it. */ approval?: ApprovalInput | Choice<Access_Role>;
   /** How long the job's finished executions are kept. The cluster's settings apply to whatever is not set here. */ retention?: RetentionInput;
   /** The secrets that the job receives. */ secrets?: ReadonlyArray<SecretReferenceInput | string>;
-  /** Up to 8 pools from which each attempt takes units. An attempt starts only when all the units that it needs are free. */ pools?: ReadonlyArray<PoolClaimInput>;
+  /** Up to 8 pools from which each attempt takes units. An attempt starts only when all the units that it needs are free. */ pools?: ReadonlyArray<PoolClaimInput | string>;
   /** A JSON pointer to a key in the payload, such as /tenant. Executions with different keys take turns to start. */ fairnessPointer?: string;
   /** The weight, from 1 to 1000, of a fairness key that has no weight of its own. A key with twice the weight gets twice as many starts. Default: 1. */ fairnessWeight?: number;
   /** How much log output each attempt keeps. */ logs?: LogPolicyInput;
-  /** What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`. */ childPolicy?: Execution_ChildPolicy;
-  /** Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload. */ indexedLabels?: ReadonlyArray<IndexedLabelInput>;
+  /** What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`. */ childPolicy?: Choice<Execution_ChildPolicy>;
+  /** Up to four execution labels to index for fast searches. If you add a JSON pointer, the label's value is read from that place in the payload. */ indexedLabels?: ReadonlyArray<IndexedLabelInput | string>;
   /** A shell command line or a script, to run instead of a handler.  It is run by `shell`, unless it begins with `#!`. By default, a command has no timeout, no retries and no limit on the size of files. */ command?: string;
   /** The absolute path of the shell that runs the command. Default: /bin/sh. */ shell?: string;
   /** The standard input of the command. Default: the payload. */ input?: string;
@@ -909,10 +969,10 @@ export interface JobInput {
   /** The user that the job runs as. Default: the worker's user.  Executions wait for a worker that is allowed to switch to this user. */ user?: string;
   /** Wait for background processes to exit instead of killing them. */ waitForBackground?: boolean;
   /** Run once on each eligible host after the host has booted, like `@reboot` in cron. */ atBoot?: boolean;
-  /** The isolation mode, which decides whether the job runs in a sandbox. Default: `host`. */ isolation?: Isolation_Mode;
+  /** The isolation mode, which decides whether the job runs in a sandbox. Default: `host`. */ isolation?: Choice<Isolation_Mode>;
   /** Absolute paths that a sandboxed job may write to, in addition to its own directory. */ writablePaths?: ReadonlyArray<string>;
   /** What is masked in the job's logs, in addition to its secrets. */ masking?: MaskingPolicyInput;
-  /** Who is notified when the job is unhealthy, and about what. */ notify?: NotifyPolicyInput;
+  /** Who is notified when the job is unhealthy, and about what. */ notify?: NotifyPolicyInput | string | ReadonlyArray<string>;
   /** Up to 100 steps to run instead of a command or handler. Each step runs a command or another job, and starts after the steps that it depends on.  If the job also runs on several hosts, all of its steps run on each host. */ steps?: ReadonlyArray<FlowStepInput>;
   /** Leave background processes running after the command has exited, as cron does.  The attempt ends when its command exits. This field cannot be combined with `wait_for_background` or a sandbox. */ keepBackground?: boolean;
   /** Exit codes from 1 to 255 that count as success, in addition to 0. */ successExitCodes?: ReadonlyArray<number>;
@@ -921,13 +981,13 @@ export interface JobInput {
   /** The launcher's options, such as `image=reports:3` for `podman` or `host=db1` for `ssh`. */ launcherOptions?: Record<string, string>;
   /** Keep the process of a handler function for the job's next attempts, so that they start faster.  A process serves one version of the job with one set of secrets, one attempt at a time. It ends after an attempt that fails or is stopped, and after a minute without an attempt. */ reuse?: boolean;
   /** Give each run a directory that the steps on its host share. The run then never moves.  The directory is named in `$CARILLON_WORKSPACE`. A step that runs another job sees it only if that job also has this setting. It is removed when the run completes, and is otherwise kept for 24 hours. */ workspace?: boolean;
-  /**  */ edition?: number;
+  /**  */ edition?: number | "none" | `${number}`;
   /**  */ stopOnError?: boolean;
   /**  */ mayMove?: boolean;
   /**  */ inheritValues?: boolean;
   /**  */ strictOutputs?: boolean;
   /**  */ repeatOnChange?: boolean;
-  /** What a step with `when: failure` belongs to. Default: `run` in edition 2027. */ cleanupScope?: Job_CleanupScope;
+  /** What a step with `when: failure` belongs to. Default: `run` in edition 2027. */ cleanupScope?: Choice<Job_CleanupScope>;
   /**  */ sshHosts?: boolean;
   /** The command reboots its host. The attempt succeeds when the host is back with a new boot ID.  The attempt fails if the command does, or if the host has not booted within the attempt's timeout, or within 30 minutes if there is none. In a flow, set the field on the step that reboots. */ expectReboot?: boolean;
   /**  */ interruptionUsesRetry?: boolean;
@@ -941,11 +1001,21 @@ export interface JobInput {
   /**  */ exactIntegers?: boolean;
   /**  */ retries?: number;
   /** The maximum duration of one attempt. Default: 5m for a handler, and no limit for a command. */ timeout?: Duration;
-  /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ timezone?: string; }
+  /** The maximum duration of an execution, including waits and retries.  The time counts from when the execution could first start. An execution that exceeds the limit ends as TIMEOUT. */ totalTimeout?: Duration;
+  /** Stop an attempt that reports no progress and writes no output for this long.  The attempt ends as TIMEOUT. */ progressTimeout?: Duration;
+  /** Expire an execution that has not started this long after its scheduled time.  The execution ends as EXPIRED. */ startWithin?: Duration;
+  /** Report an execution as late if it is still unfinished this long after its earliest allowed start. The execution continues.  The cluster publishes the event `execution.late` and sends a notification. */ finishWithin?: Duration;
+  /** The time between SIGTERM and SIGKILL when an attempt is stopped. Default: the cluster's setting.  The default comes from the cluster setting `kill_grace`. */ killGrace?: Duration;
+  /** How long an attempt may keep running after its worker has lost contact with the cluster, such as 6h. This is in addition to the worker's session timeout.  The session timeout is the cluster setting `session_ttl`. The execution is not started elsewhere meanwhile. */ withoutContact?: Duration;
+  /** How long to wait for a timed-out handler that a library's worker cannot stop. Default: 1h.  The attempt keeps running meanwhile, so it holds its limits and is not retried. If the handler could not notice the timeout, its outcome counts. With 0, the attempt ends after the kill grace period. */ maxOverrun?: Duration;
+  /** Run only on workers whose labels match this selector, such as `host = db1 AND rack != b4`. Default: any worker.  Every worker has the label `host`. */ on?: string | string | ReadonlyArray<string>;
+  /** The IANA time zone of the schedule, such as Europe/Berlin. Default: UTC. */ timezone?: string;
+  /** The maximum number of executions with the same concurrency key that run at the same time. Default: 0, which means no limit. */ concurrencyPerKey?: number;
+  /** A JSON pointer to the concurrency key in the payload, such as /host. A key that is given when the job is run takes precedence. */ concurrencyPointer?: string; }
 export interface FlowStep { name: string; job: string; needs: string[]; payload?: any; command: string; when: FlowStep_When; allowFailure: boolean; forEach: string; on: string; timeout?: number; retries?: number; parallel: number; undoes: string[]; undoesNothing: boolean; condition: string; secrets: SecretReference[]; user: string; environment: Record<string, string>; launcher: string; launcherOptions: Record<string, string>; retryDelay?: number; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; retryScope: FlowStep_RetryScope; undoesAll: boolean; inputs: Record<string, string>; expectReboot: boolean; keepBackground: boolean; }
-export interface FlowStepInput { name?: string; job?: string; needs?: ReadonlyArray<string>; payload?: unknown; command?: string; when?: FlowStep_When; allowFailure?: boolean; forEach?: string; on?: string; timeout?: Duration; retries?: number; parallel?: number; undoes?: ReadonlyArray<string>; undoesNothing?: boolean; condition?: string; secrets?: ReadonlyArray<SecretReferenceInput | string>; user?: string; environment?: Record<string, string>; launcher?: string; launcherOptions?: Record<string, string>; retryDelay?: Duration; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; retryScope?: FlowStep_RetryScope; undoesAll?: boolean; inputs?: Record<string, string>; expectReboot?: boolean; keepBackground?: boolean; }
+export interface FlowStepInput { name?: string; job?: string; needs?: ReadonlyArray<string>; payload?: unknown; command?: string; when?: Choice<FlowStep_When>; allowFailure?: boolean; forEach?: string; on?: string; timeout?: Duration; retries?: number; parallel?: number; undoes?: ReadonlyArray<string> | "all" | "none"; undoesNothing?: boolean; condition?: string; secrets?: ReadonlyArray<SecretReferenceInput | string>; user?: string; environment?: Record<string, string>; launcher?: string; launcherOptions?: Record<string, string>; retryDelay?: Duration; spread?: boolean; shareWorkspace?: boolean; repeatOnChange?: boolean; retryScope?: Choice<FlowStep_RetryScope>; undoesAll?: boolean; inputs?: Record<string, string>; expectReboot?: boolean; keepBackground?: boolean; }
 export interface JobRevision { version: number; createTime?: Date; author: string; cause: JobRevision_Cause; restoredVersion: number; changes: FieldChange[]; job?: Job; schedulesRecorded: boolean; schedules: Schedule[]; rollbackChanges: FieldChange[]; commit: string; }
-export interface JobRevisionInput { version?: number; createTime?: Date; author?: string; cause?: JobRevision_Cause; restoredVersion?: number; changes?: ReadonlyArray<FieldChangeInput>; job?: JobInput; schedulesRecorded?: boolean; schedules?: ReadonlyArray<ScheduleInput>; rollbackChanges?: ReadonlyArray<FieldChangeInput>; commit?: string; }
+export interface JobRevisionInput { version?: number; createTime?: Date | string; author?: string; cause?: Choice<JobRevision_Cause>; restoredVersion?: number; changes?: ReadonlyArray<FieldChangeInput>; job?: JobInput; schedulesRecorded?: boolean; schedules?: ReadonlyArray<ScheduleInput>; rollbackChanges?: ReadonlyArray<FieldChangeInput>; commit?: string; }
 export interface ListJobVersionsRequest { job: string; pageSize: number; pageToken: string; }
 export interface ListJobVersionsRequestInput { job?: string; pageSize?: number; pageToken?: string; }
 export interface ListJobVersionsResponse { versions: JobRevision[]; nextPageToken: string; }
@@ -957,7 +1027,7 @@ export interface RollbackJobRequestInput { job?: string; version?: number; expec
 export interface IndexedLabel { key: string; pointer: string; }
 export interface IndexedLabelInput { key?: string; pointer?: string; }
 export interface EndedExecution { execution: string; endTime?: Date; }
-export interface EndedExecutionInput { execution?: string; endTime?: Date; }
+export interface EndedExecutionInput { execution?: string; endTime?: Date | string; }
 export interface CreateJobRequest { job?: Job; validateOnly: boolean; }
 export interface CreateJobRequestInput { job?: JobInput; validateOnly?: boolean; }
 export interface GetJobRequest { job: string; }
@@ -971,33 +1041,33 @@ export interface SummarizeJobsRequestInput { pageSize?: number; skip?: number; f
 export interface SummarizeJobsResponse { jobs: JobSummary[]; total: number; counts: Count[]; note?: ListNote; }
 export interface SummarizeJobsResponseInput { jobs?: ReadonlyArray<JobSummaryInput>; total?: number; counts?: ReadonlyArray<CountInput>; note?: ListNoteInput; }
 export interface JobSummary { name: string; module: string; queue: string; description: string; disabled: boolean; runs: JobSummary_Run[]; failingSince?: Date; failuresInARow: number; lastSuccess?: EndedExecution; lastFailure?: EndedExecution; deadLetters: number; running: number; waiting: number; stuck?: Execution; usualDuration?: number; lastRunTime?: Date; nextRunTime?: Date; nextRunSkipped: boolean; schedules: Schedule[]; scheduleCount: number; events: string[]; atBoot: boolean; health?: JobHealth; formerDuration?: number; watched: boolean; }
-export interface JobSummaryInput { name?: string; module?: string; queue?: string; description?: string; disabled?: boolean; runs?: ReadonlyArray<JobSummary_RunInput>; failingSince?: Date; failuresInARow?: number; lastSuccess?: EndedExecutionInput; lastFailure?: EndedExecutionInput; deadLetters?: number; running?: number; waiting?: number; stuck?: ExecutionInput; usualDuration?: Duration; lastRunTime?: Date; nextRunTime?: Date; nextRunSkipped?: boolean; schedules?: ReadonlyArray<ScheduleInput>; scheduleCount?: number; events?: ReadonlyArray<string>; atBoot?: boolean; health?: JobHealthInput; formerDuration?: Duration; watched?: boolean; }
+export interface JobSummaryInput { name?: string; module?: string; queue?: string; description?: string; disabled?: boolean; runs?: ReadonlyArray<JobSummary_RunInput>; failingSince?: Date | string; failuresInARow?: number; lastSuccess?: EndedExecutionInput; lastFailure?: EndedExecutionInput; deadLetters?: number; running?: number; waiting?: number; stuck?: ExecutionInput; usualDuration?: Duration; lastRunTime?: Date | string; nextRunTime?: Date | string; nextRunSkipped?: boolean; schedules?: ReadonlyArray<ScheduleInput>; scheduleCount?: number; events?: ReadonlyArray<string>; atBoot?: boolean; health?: JobHealthInput; formerDuration?: Duration; watched?: boolean; }
 export interface JobSummary_Run { execution: string; state: Execution_State; endTime?: Date; duration?: number; }
-export interface JobSummary_RunInput { execution?: string; state?: Execution_State; endTime?: Date; duration?: Duration; }
+export interface JobSummary_RunInput { execution?: string; state?: Choice<Execution_State>; endTime?: Date | string; duration?: Duration; }
 export interface ListJobDaysRequest { job: string; module: string; }
 export interface ListJobDaysRequestInput { job?: string; module?: string; }
 export interface ListJobDaysResponse { days: ListJobDaysResponse_Day[]; note?: ListNote; }
 export interface ListJobDaysResponseInput { days?: ReadonlyArray<ListJobDaysResponse_DayInput>; note?: ListNoteInput; }
 export interface ListJobDaysResponse_Day { startTime?: Date; completed: number; failed: number; cancelled: number; minDuration?: number; meanDuration?: number; maxDuration?: number; }
-export interface ListJobDaysResponse_DayInput { startTime?: Date; completed?: number; failed?: number; cancelled?: number; minDuration?: Duration; meanDuration?: Duration; maxDuration?: Duration; }
+export interface ListJobDaysResponse_DayInput { startTime?: Date | string; completed?: number; failed?: number; cancelled?: number; minDuration?: Duration; meanDuration?: Duration; maxDuration?: Duration; }
 export interface UpdateJobRequest { job?: Job; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
 export interface UpdateJobRequestInput { job?: JobInput; updateMask?: FieldMaskInput; expectedVersion?: number; validateOnly?: boolean; }
 export interface RenameJobRequest { job: string; newName: string; expectedVersion: number; validateOnly: boolean; }
 export interface RenameJobRequestInput { job?: string; newName?: string; expectedVersion?: number; validateOnly?: boolean; }
 export interface DeleteJobRequest { job: string; liveExecutions: DeleteJobRequest_LiveExecutions; expectedVersion: number; validateOnly: boolean; }
-export interface DeleteJobRequestInput { job?: string; liveExecutions?: DeleteJobRequest_LiveExecutions; expectedVersion?: number; validateOnly?: boolean; }
+export interface DeleteJobRequestInput { job?: string; liveExecutions?: Choice<DeleteJobRequest_LiveExecutions>; expectedVersion?: number; validateOnly?: boolean; }
 export interface EnableJobRequest { job: string; expectedVersion: number; }
 export interface EnableJobRequestInput { job?: string; expectedVersion?: number; }
 export interface DisableJobRequest { job: string; expectedVersion: number; note: string; permanent: boolean; }
 export interface DisableJobRequestInput { job?: string; expectedVersion?: number; note?: string; permanent?: boolean; }
 export interface ExecuteJobRequest { job: string; payload?: any; contentType: string; wait: boolean; queue: string; priority: number; placement?: Placement; target?: Target; labels: Record<string, string>; validateOnly: boolean; force: boolean; }
-export interface ExecuteJobRequestInput { job?: string; payload?: unknown; contentType?: string; wait?: boolean; queue?: string; priority?: number; placement?: PlacementInput; target?: TargetInput; labels?: Record<string, string>; validateOnly?: boolean; force?: boolean; }
+export interface ExecuteJobRequestInput { job?: string; payload?: unknown; contentType?: string; wait?: boolean; queue?: string; priority?: number; placement?: PlacementInput; target?: TargetInput | number | "all" | "one"; labels?: Record<string, string>; validateOnly?: boolean; force?: boolean; }
 export interface ApplyJobsRequest { jobs: Job[]; prune: boolean; owner: string; validateOnly: boolean; outdatedSchedules: string[]; withSchedules: boolean; schedules: Schedule[]; pruneOnly: string[]; commit: string; compareOnly: boolean; expectedVersions: number[]; orphan: boolean; }
 export interface ApplyJobsRequestInput { jobs?: ReadonlyArray<JobInput>; prune?: boolean; owner?: string; validateOnly?: boolean; outdatedSchedules?: ReadonlyArray<string>; withSchedules?: boolean; schedules?: ReadonlyArray<ScheduleInput>; pruneOnly?: ReadonlyArray<string>; commit?: string; compareOnly?: boolean; expectedVersions?: ReadonlyArray<number>; orphan?: boolean; }
 export interface ApplyJobsResponse { items: ApplyJobsResponse_Item[]; }
 export interface ApplyJobsResponseInput { items?: ReadonlyArray<ApplyJobsResponse_ItemInput>; }
 export interface ApplyJobsResponse_Item { job: string; change: ApplyJobsResponse_Item_Change; changedFields: string[]; before?: Job; after?: Job; }
-export interface ApplyJobsResponse_ItemInput { job?: string; change?: ApplyJobsResponse_Item_Change; changedFields?: ReadonlyArray<string>; before?: JobInput; after?: JobInput; }
+export interface ApplyJobsResponse_ItemInput { job?: string; change?: Choice<ApplyJobsResponse_Item_Change>; changedFields?: ReadonlyArray<string>; before?: JobInput; after?: JobInput; }
 export interface SaveSnapshotRequest { rate: number; token: string; offset: number; }
 export interface SaveSnapshotRequestInput { rate?: number; token?: string; offset?: number; }
 export interface SaveSnapshotResponse { header?: SaveSnapshotResponse_Header; chunk?: SaveSnapshotResponse_Chunk; }
@@ -1005,13 +1075,13 @@ export interface SaveSnapshotResponseInput { header?: SaveSnapshotResponse_Heade
 export interface SaveSnapshotResponse_File { name: string; size: number; crc32c: number; }
 export interface SaveSnapshotResponse_FileInput { name?: string; size?: number; crc32c?: number; }
 export interface SaveSnapshotResponse_Header { index: number; term: number; cluster: string; version: string; time?: Date; digest: Uint8Array; files: SaveSnapshotResponse_File[]; configuration: Uint8Array; configurationIndex: number; archive: Uint8Array; size: number; token: string; node: string; }
-export interface SaveSnapshotResponse_HeaderInput { index?: number; term?: number; cluster?: string; version?: string; time?: Date; digest?: Uint8Array; files?: ReadonlyArray<SaveSnapshotResponse_FileInput>; configuration?: Uint8Array; configurationIndex?: number; archive?: Uint8Array; size?: number; token?: string; node?: string; }
+export interface SaveSnapshotResponse_HeaderInput { index?: number; term?: number; cluster?: string; version?: string; time?: Date | string; digest?: Uint8Array; files?: ReadonlyArray<SaveSnapshotResponse_FileInput>; configuration?: Uint8Array; configurationIndex?: number; archive?: Uint8Array; size?: number; token?: string; node?: string; }
 export interface SaveSnapshotResponse_Chunk { offset: number; data: Uint8Array; crc32c: number; }
 export interface SaveSnapshotResponse_ChunkInput { offset?: number; data?: Uint8Array; crc32c?: number; }
 export interface DiagnoseRequest { node: string; local: boolean; }
 export interface DiagnoseRequestInput { node?: string; local?: boolean; }
 export interface DiagnoseResponse { node: string; check: string; verdict: DiagnoseResponse_Verdict; finding: string; remedy: string; measured?: number; advisory: boolean; subject: string; lastLossTime?: Date; }
-export interface DiagnoseResponseInput { node?: string; check?: string; verdict?: DiagnoseResponse_Verdict; finding?: string; remedy?: string; measured?: Duration; advisory?: boolean; subject?: string; lastLossTime?: Date; }
+export interface DiagnoseResponseInput { node?: string; check?: string; verdict?: Choice<DiagnoseResponse_Verdict>; finding?: string; remedy?: string; measured?: Duration; advisory?: boolean; subject?: string; lastLossTime?: Date | string; }
 export interface SetLogLevelRequest { level: string; label: string; expiresAfter?: number; }
 export interface SetLogLevelRequestInput { level?: string; label?: string; expiresAfter?: Duration; }
 export interface CompactRequest { node: string; }
@@ -1019,7 +1089,7 @@ export interface CompactRequestInput { node?: string; }
 export interface CompactResponse { bytesBefore: number; bytesAfter: number; }
 export interface CompactResponseInput { bytesBefore?: number; bytesAfter?: number; }
 export interface Bundle { hash: string; size: number; received: number; complete: boolean; createTime?: Date; }
-export interface BundleInput { hash?: string; size?: number; received?: number; complete?: boolean; createTime?: Date; }
+export interface BundleInput { hash?: string; size?: number; received?: number; complete?: boolean; createTime?: Date | string; }
 export interface UploadBundleRequest { hash: string; size: number; offset: number; data: Uint8Array; crc32c: number; }
 export interface UploadBundleRequestInput { hash?: string; size?: number; offset?: number; data?: Uint8Array; crc32c?: number; }
 export interface UploadBundleResponse { bundle?: Bundle; }
@@ -1031,7 +1101,7 @@ export interface DownloadBundleRequestInput { hash?: string; offset?: number; }
 export interface DownloadBundleResponse { size: number; offset: number; data: Uint8Array; crc32c: number; }
 export interface DownloadBundleResponseInput { size?: number; offset?: number; data?: Uint8Array; crc32c?: number; }
 export interface Module { name: string; id: string; version: number; state: Module_State; moduleVersion: string; bundle: string; manifest?: any; description: string; handlers: Module_Handler[]; listeners: Module_Listener[]; emitters: Module_Emitter[]; routes: Module_Route[]; createTime?: Date; updateTime?: Date; creator: string; history: Module_Version[]; disabled?: Pause; changes: ApplyModuleResponse_Change[]; }
-export interface ModuleInput { name?: string; id?: string; version?: number; state?: Module_State; moduleVersion?: string; bundle?: string; manifest?: unknown; description?: string; handlers?: ReadonlyArray<Module_HandlerInput>; listeners?: ReadonlyArray<Module_ListenerInput>; emitters?: ReadonlyArray<Module_EmitterInput>; routes?: ReadonlyArray<Module_RouteInput>; createTime?: Date; updateTime?: Date; creator?: string; history?: ReadonlyArray<Module_VersionInput>; disabled?: PauseInput; changes?: ReadonlyArray<ApplyModuleResponse_ChangeInput>; }
+export interface ModuleInput { name?: string; id?: string; version?: number; state?: Choice<Module_State>; moduleVersion?: string; bundle?: string; manifest?: unknown; description?: string; handlers?: ReadonlyArray<Module_HandlerInput>; listeners?: ReadonlyArray<Module_ListenerInput>; emitters?: ReadonlyArray<Module_EmitterInput>; routes?: ReadonlyArray<Module_RouteInput>; createTime?: Date | string; updateTime?: Date | string; creator?: string; history?: ReadonlyArray<Module_VersionInput>; disabled?: PauseInput; changes?: ReadonlyArray<ApplyModuleResponse_ChangeInput>; }
 export interface Module_Handler { name: string; path: string; schedule: string; timeout?: number; retries?: number; job: string; }
 export interface Module_HandlerInput { name?: string; path?: string; schedule?: string; timeout?: Duration; retries?: number; job?: string; }
 export interface Module_Listener { event: string; handler: string; predicate: string; coalesce: boolean; reenter: number; job: string; }
@@ -1039,9 +1109,9 @@ export interface Module_ListenerInput { event?: string; handler?: string; predic
 export interface Module_Emitter { event: string; description: string; schema?: any; }
 export interface Module_EmitterInput { event?: string; description?: string; schema?: unknown; }
 export interface Module_Route { route: string; event: string; role: Access_Role; description: string; keyPointer: string; dedupPointers: string[]; dedupWindow?: number; secret: string; signatureHeader: string; signatureScheme: Module_Route_SignatureScheme; timestampHeader: string; headers: string[]; }
-export interface Module_RouteInput { route?: string; event?: string; role?: Access_Role; description?: string; keyPointer?: string; dedupPointers?: ReadonlyArray<string>; dedupWindow?: Duration; secret?: string; signatureHeader?: string; signatureScheme?: Module_Route_SignatureScheme; timestampHeader?: string; headers?: ReadonlyArray<string>; }
+export interface Module_RouteInput { route?: string; event?: string; role?: Choice<Access_Role>; description?: string; keyPointer?: string; dedupPointers?: ReadonlyArray<string>; dedupWindow?: Duration; secret?: string; signatureHeader?: string; signatureScheme?: Choice<Module_Route_SignatureScheme>; timestampHeader?: string; headers?: ReadonlyArray<string>; }
 export interface Module_Version { version: string; bundle: string; applyTime?: Date; author: string; }
-export interface Module_VersionInput { version?: string; bundle?: string; applyTime?: Date; author?: string; }
+export interface Module_VersionInput { version?: string; bundle?: string; applyTime?: Date | string; author?: string; }
 export interface ApplyModuleRequest { manifest?: any; bundle: string; expectedVersion: number; validateOnly: boolean; enable: boolean; name: string; functions?: BundleFunctions; }
 export interface ApplyModuleRequestInput { manifest?: unknown; bundle?: string; expectedVersion?: number; validateOnly?: boolean; enable?: boolean; name?: string; functions?: BundleFunctionsInput; }
 export interface BundleFunctions { scripts: string[]; }
@@ -1073,13 +1143,13 @@ export interface ValidateManifestResponse_ProblemInput { path?: string; line?: n
 export interface CallHookRequest { module: string; route: string; payload?: any; key: string; validateOnly: boolean; headers: Record<string, string>; }
 export interface CallHookRequestInput { module?: string; route?: string; payload?: unknown; key?: string; validateOnly?: boolean; headers?: Record<string, string>; }
 export interface NoticeSettings { version: number; smtpUrl: string; sender: string; smtpUser: string; smtpPasswordSecret: string; allowedHosts: string[]; consoleUrl: string; digestWindow?: number; allowPlaintext: boolean; trustedCertificates: string; proxy: string; timeout?: number; mailDomain: string; heartbeatUrl: string; heartbeatUrlSecret: string; heartbeatInterval?: number; heartbeatSuccessTime?: Date; heartbeatError: string; heartbeatWithheldReason: string; operators: string[]; weeklySummary: boolean; summaryTime?: Date; deletedChannels: string[]; }
-export interface NoticeSettingsInput { version?: number; smtpUrl?: string; sender?: string; smtpUser?: string; smtpPasswordSecret?: string; allowedHosts?: ReadonlyArray<string>; consoleUrl?: string; digestWindow?: Duration; allowPlaintext?: boolean; trustedCertificates?: string; proxy?: string; timeout?: Duration; mailDomain?: string; heartbeatUrl?: string; heartbeatUrlSecret?: string; heartbeatInterval?: Duration; heartbeatSuccessTime?: Date; heartbeatError?: string; heartbeatWithheldReason?: string; operators?: ReadonlyArray<string>; weeklySummary?: boolean; summaryTime?: Date; deletedChannels?: ReadonlyArray<string>; }
+export interface NoticeSettingsInput { version?: number; smtpUrl?: string; sender?: string; smtpUser?: string; smtpPasswordSecret?: string; allowedHosts?: ReadonlyArray<string>; consoleUrl?: string; digestWindow?: Duration; allowPlaintext?: boolean; trustedCertificates?: string; proxy?: string; timeout?: Duration; mailDomain?: string; heartbeatUrl?: string; heartbeatUrlSecret?: string; heartbeatInterval?: Duration; heartbeatSuccessTime?: Date | string; heartbeatError?: string; heartbeatWithheldReason?: string; operators?: ReadonlyArray<string>; weeklySummary?: boolean; summaryTime?: Date | string; deletedChannels?: ReadonlyArray<string>; }
 export interface NoticeChannel { name: string; id: string; version: number; description: string; addresses: string[]; url: string; urlSecret: string; format: NoticeChannel_Format; signingSecret: string; allJobs: boolean; modules: string[]; on: NotifyPolicy_Kind[]; headers: Record<string, string>; headerSecrets: Record<string, string>; bodyTemplate: string; createTime?: Date; updateTime?: Date; creator: string; warnings: string[]; separate: boolean; usedBy: string[]; }
-export interface NoticeChannelInput { name?: string; id?: string; version?: number; description?: string; addresses?: ReadonlyArray<string>; url?: string; urlSecret?: string; format?: NoticeChannel_Format; signingSecret?: string; allJobs?: boolean; modules?: ReadonlyArray<string>; on?: ReadonlyArray<NotifyPolicy_Kind>; headers?: Record<string, string>; headerSecrets?: Record<string, string>; bodyTemplate?: string; createTime?: Date; updateTime?: Date; creator?: string; warnings?: ReadonlyArray<string>; separate?: boolean; usedBy?: ReadonlyArray<string>; }
+export interface NoticeChannelInput { name?: string; id?: string; version?: number; description?: string; addresses?: ReadonlyArray<string>; url?: string; urlSecret?: string; format?: Choice<NoticeChannel_Format>; signingSecret?: string; allJobs?: boolean; modules?: ReadonlyArray<string>; on?: ReadonlyArray<Choice<NotifyPolicy_Kind>>; headers?: Record<string, string>; headerSecrets?: Record<string, string>; bodyTemplate?: string; createTime?: Date | string; updateTime?: Date | string; creator?: string; warnings?: ReadonlyArray<string>; separate?: boolean; usedBy?: ReadonlyArray<string>; }
 export interface JobNotice { id: string; kind: NotifyPolicy_Kind; job: string; module: string; time?: Date; count: number; firstTime?: Date; execution: string; attempt: number; host: string; reason: string; error: string; exitCode: number; limit?: number; lastSuccessTime?: Date; health?: JobHealth; reminder: boolean; recipient: string; state: JobNotice_State; messageId: string; tries: number; lastError: string; nextTryTime?: Date; endTime?: Date; jobId: string; shortened: boolean; changes?: ExecutionChanges; incident?: NoticeIncident; summary: string; }
-export interface JobNoticeInput { id?: string; kind?: NotifyPolicy_Kind; job?: string; module?: string; time?: Date; count?: number; firstTime?: Date; execution?: string; attempt?: number; host?: string; reason?: string; error?: string; exitCode?: number; limit?: Duration; lastSuccessTime?: Date; health?: JobHealthInput; reminder?: boolean; recipient?: string; state?: JobNotice_State; messageId?: string; tries?: number; lastError?: string; nextTryTime?: Date; endTime?: Date; jobId?: string; shortened?: boolean; changes?: ExecutionChangesInput; incident?: NoticeIncidentInput; summary?: string; }
+export interface JobNoticeInput { id?: string; kind?: Choice<NotifyPolicy_Kind>; job?: string; module?: string; time?: Date | string; count?: number; firstTime?: Date | string; execution?: string; attempt?: number; host?: string; reason?: string; error?: string; exitCode?: number; limit?: Duration; lastSuccessTime?: Date | string; health?: JobHealthInput; reminder?: boolean; recipient?: string; state?: Choice<JobNotice_State>; messageId?: string; tries?: number; lastError?: string; nextTryTime?: Date | string; endTime?: Date | string; jobId?: string; shortened?: boolean; changes?: ExecutionChangesInput; incident?: NoticeIncidentInput; summary?: string; }
 export interface NoticeIncident { id: string; startTime?: Date; jobCount: number; flapping: boolean; finding: string; nextStep: string; severe: boolean; afterSilence: boolean; pausedSchedule: string; newOutput: string; endedAcknowledgement: boolean; threatenedJobs: string[]; cluster: string; }
-export interface NoticeIncidentInput { id?: string; startTime?: Date; jobCount?: number; flapping?: boolean; finding?: string; nextStep?: string; severe?: boolean; afterSilence?: boolean; pausedSchedule?: string; newOutput?: string; endedAcknowledgement?: boolean; threatenedJobs?: ReadonlyArray<string>; cluster?: string; }
+export interface NoticeIncidentInput { id?: string; startTime?: Date | string; jobCount?: number; flapping?: boolean; finding?: string; nextStep?: string; severe?: boolean; afterSilence?: boolean; pausedSchedule?: string; newOutput?: string; endedAcknowledgement?: boolean; threatenedJobs?: ReadonlyArray<string>; cluster?: string; }
 export interface GetNoticeSettingsRequest {  }
 export interface GetNoticeSettingsRequestInput {  }
 export interface UpdateNoticeSettingsRequest { settings?: NoticeSettings; updateMask?: FieldMask; expectedVersion: number; validateOnly: boolean; }
@@ -1109,9 +1179,9 @@ export interface TestNoticeRequestInput { recipient?: string; }
 export interface TestNoticeResponse { messageId: string; }
 export interface TestNoticeResponseInput { messageId?: string; }
 export interface Incident { id: string; job: string; host: string; check: string; summary: string; nextStep: string; jobs: string[]; jobCount: number; startTime?: Date; acknowledgeTime?: Date; acknowledgedBy: string; note: string; silenceEndTime?: Date; }
-export interface IncidentInput { id?: string; job?: string; host?: string; check?: string; summary?: string; nextStep?: string; jobs?: ReadonlyArray<string>; jobCount?: number; startTime?: Date; acknowledgeTime?: Date; acknowledgedBy?: string; note?: string; silenceEndTime?: Date; }
+export interface IncidentInput { id?: string; job?: string; host?: string; check?: string; summary?: string; nextStep?: string; jobs?: ReadonlyArray<string>; jobCount?: number; startTime?: Date | string; acknowledgeTime?: Date | string; acknowledgedBy?: string; note?: string; silenceEndTime?: Date | string; }
 export interface Silence { id: string; job: string; host: string; untilTime?: Date; note: string; createTime?: Date; creator: string; }
-export interface SilenceInput { id?: string; job?: string; host?: string; untilTime?: Date; note?: string; createTime?: Date; creator?: string; }
+export interface SilenceInput { id?: string; job?: string; host?: string; untilTime?: Date | string; note?: string; createTime?: Date | string; creator?: string; }
 export interface ListIncidentsRequest { pageSize: number; pageToken: string; job: string; host: string; }
 export interface ListIncidentsRequestInput { pageSize?: number; pageToken?: string; job?: string; host?: string; }
 export interface ListIncidentsResponse { incidents: Incident[]; nextPageToken: string; }
@@ -1127,7 +1197,7 @@ export interface ListSilencesResponseInput { silences?: ReadonlyArray<SilenceInp
 export interface DeleteSilenceRequest { silence: string; }
 export interface DeleteSilenceRequestInput { silence?: string; }
 export interface Secret { name: string; id: string; version: number; description: string; value: Uint8Array; modules: string[]; noJobs: boolean; key: string; users: string[]; warnings: string[]; adminOnly: boolean; createTime?: Date; updateTime?: Date; labels: Record<string, string>; creator: string; resolveTime?: Date; }
-export interface SecretInput { name?: string; id?: string; version?: number; description?: string; value?: Uint8Array; modules?: ReadonlyArray<string>; noJobs?: boolean; key?: string; users?: ReadonlyArray<string>; warnings?: ReadonlyArray<string>; adminOnly?: boolean; createTime?: Date; updateTime?: Date; labels?: Record<string, string>; creator?: string; resolveTime?: Date; }
+export interface SecretInput { name?: string; id?: string; version?: number; description?: string; value?: Uint8Array; modules?: ReadonlyArray<string>; noJobs?: boolean; key?: string; users?: ReadonlyArray<string>; warnings?: ReadonlyArray<string>; adminOnly?: boolean; createTime?: Date | string; updateTime?: Date | string; labels?: Record<string, string>; creator?: string; resolveTime?: Date | string; }
 export interface CreateSecretRequest { secret?: Secret; validateOnly: boolean; }
 export interface CreateSecretRequestInput { secret?: SecretInput; validateOnly?: boolean; }
 export interface GetSecretRequest { secret: string; }
@@ -1161,7 +1231,7 @@ export interface ResolveSecretsResponseInput { values?: ReadonlyArray<ResolveSec
 export interface ResolveSecretsResponse_Value { name: string; value: Uint8Array; version: number; }
 export interface ResolveSecretsResponse_ValueInput { name?: string; value?: Uint8Array; version?: number; }
 export interface Settings { version: number; updateTime?: Date; author: string; payloadBytes: number; resultBytes: number; eventBytes: number; idempotencyKeys: number; idempotencyAge?: number; queueDepth: number; logBytesPerAttempt: number; flowDepth: number; flowWidth: number; chainDepth: number; chainBudget: number; sessions: number; schedules: number; consumers: number; sessionTtl?: number; killGrace?: number; lateness?: number; catchUpWindow?: number; retention?: Retention; eventRetention?: Retention_Rule; jobs: number; auditAge?: number; redactionRules: string[]; eventsMustBeDeclared: boolean; warnings: string[]; noDefaultMasking: boolean; confineRoles: boolean; scheduledDeadLetters: number; logBucket?: LogBucket; }
-export interface SettingsInput { version?: number; updateTime?: Date; author?: string; payloadBytes?: number; resultBytes?: number; eventBytes?: number; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: number; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; scheduledDeadLetters?: number; logBucket?: LogBucketInput; }
+export interface SettingsInput { version?: number; updateTime?: Date | string; author?: string; payloadBytes?: Size; resultBytes?: Size; eventBytes?: Size; idempotencyKeys?: number; idempotencyAge?: Duration; queueDepth?: number; logBytesPerAttempt?: Size; flowDepth?: number; flowWidth?: number; chainDepth?: number; chainBudget?: number; sessions?: number; schedules?: number; consumers?: number; sessionTtl?: Duration; killGrace?: Duration; lateness?: Duration; catchUpWindow?: Duration; retention?: RetentionInput; eventRetention?: Retention_RuleInput; jobs?: number; auditAge?: Duration; redactionRules?: ReadonlyArray<string>; eventsMustBeDeclared?: boolean; warnings?: ReadonlyArray<string>; noDefaultMasking?: boolean; confineRoles?: boolean; scheduledDeadLetters?: number; logBucket?: LogBucketInput; }
 export interface LogBucket { url: string; region: string; secret: string; moveAfter?: number; deleteInherited: boolean; }
 export interface LogBucketInput { url?: string; region?: string; secret?: string; moveAfter?: Duration; deleteInherited?: boolean; }
 export interface GetSettingsRequest {  }

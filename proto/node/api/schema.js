@@ -2,13 +2,18 @@
 /** @type {import("../lib/types").Schema} */
 const schema = {
   aliases: {
-    Job: {"retries":"retry.retries","timeout":"timeouts.attempt","timezone":"zone"},
-    EnqueueRequest: {"retries":"retry.retries","timeout":"timeouts.attempt","notBefore":"notBeforeTime"},
+    Job: {"retries":"retry.retries","timeout":"timeouts.attempt","totalTimeout":"timeouts.total","progressTimeout":"timeouts.progress","startWithin":"timeouts.startWithin","finishWithin":"timeouts.finishWithin","killGrace":"timeouts.killGrace","withoutContact":"timeouts.withoutContact","maxOverrun":"timeouts.maxOverrun","on":"placement.required","timezone":"zone","concurrencyPerKey":"concurrency.limitPerKey","concurrencyPointer":"concurrency.keyPointer"},
+    EnqueueRequest: {"retries":"retry.retries","timeout":"timeouts.attempt","totalTimeout":"timeouts.total","progressTimeout":"timeouts.progress","startWithin":"timeouts.startWithin","finishWithin":"timeouts.finishWithin","killGrace":"timeouts.killGrace","withoutContact":"timeouts.withoutContact","maxOverrun":"timeouts.maxOverrun","on":"placement.required","notBefore":"notBeforeTime"},
     EventDraft: {"notBefore":"notBeforeTime"},
+    Schedule: {"timezone":"zone","every":"interval","anchorTime":"interval.anchorTime","at":"atTime"},
+    ExclusionWindow: {"timezone":"zone"},
+    ResourceLimits: {"cpuMilliseconds":"cpuTime"},
   },
   mainFields: {
+    Approval: "by",
     Concurrency: "limit",
-    SecretReference: "name",
+    Deduplication: "conflict",
+    EventFilter: "predicate",
   },
   messages: {
     Access: [],

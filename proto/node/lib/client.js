@@ -187,7 +187,8 @@ class Client {
   /** @type {types.Client["applyConsumer"]} */
   async applyConsumer(name, events, options = {}) {
     const { fields, call } = split(options);
-    const consumer = { ...fields, name, filter: { ...fields.filter, names: [events].flat() } };
+    const filter = typeof fields.filter === "string" ? { predicate: fields.filter } : fields.filter;
+    const consumer = { ...fields, name, filter: { ...filter, names: [events].flat() } };
     const created = await this.call("CreateConsumer", { consumer }, call).catch(ignore("ALREADY_EXISTS"));
     const update = { ...consumer, startOffset: undefined, startTime: undefined };
     return created ?? this.call("UpdateConsumer", { consumer: update }, call);

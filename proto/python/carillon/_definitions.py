@@ -63,12 +63,14 @@ def apply_jobs(
     *,
     prune: bool = True,
     dry_run: bool = False,
+    orphan: bool = False,
     call_timeout: Seconds | None = None,
 ) -> Steps[list[api.ApplyJobsResponse.Item]]:
     """Applies all declared jobs and schedules or none, and returns what happened to each job.
 
     Removes the options and schedules that have left the code, and with `prune` also the jobs. Keeps
-    the options and schedules that operators have added.
+    the options and schedules that operators have added. In edition 2027, deleting a job that has waiting
+    executions requires `orphan`.
     """
     if not list(jobs):
         raise ValueError(
@@ -84,7 +86,7 @@ def apply_jobs(
         versions.append(found.version if found else 0)
         _add(request, declared, found, schedules)
     try:
-        answer = yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)
+        answer = yield from _apply(self, request, orphan, call_timeout)
     except Error as error:
         if isinstance(error, Unimplemented):
             error.message += " (apply_jobs requires release 0.5.0 or later on all nodes)"
@@ -168,6 +170,25 @@ def _add(
         found.schedule = found.zone = ""  # They only repeat the schedule named `default`.
     request.jobs.append(merged(declared.job, found))
     request.schedules.extend(merged_schedules(declared.schedules, schedules, found))
+
+
+def _apply(
+    self: Caller, request: api.ApplyJobsRequest, orphan: bool, timeout: Seconds | None
+) -> Steps[api.ApplyJobsResponse]:
+    """Sends `orphan` only to a cluster that asks for it, because release 0.5.0 rejects the field."""
+    try:
+        return (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout))
+    except Error as error:
+        if error.reason != "JOB_HAS_LIVE_EXECUTIONS":
+            raise
+        if not orphan:
+            error.message = error.message.partition(": choose")[0] + (
+                ", which may have no handler after this deploy: keep the job until that work has ended, "
+                "rename it first with 'clusterctl job rename', or pass orphan=True to delete it anyway"
+            )
+            raise
+    request.orphan = True
+    return (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=timeout))
 
 
 def _has_overwritten(item: api.ApplyJobsResponse.Item, read_version: int) -> bool:

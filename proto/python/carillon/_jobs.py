@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from ._options import JobOptions, ScheduleOptions
 
 H = TypeVar("H", bound=Callable[[Any], Any])
+_TIMINGS = ("cron", "every", "interval", "at", "at_time")
 
 
 @dataclass(frozen=True)
@@ -27,7 +28,7 @@ class Declaration:
 class Jobs:
     """A program's jobs. `Client.apply_jobs` stores them in the cluster, and `Worker.include` runs them."""
 
-    def __init__(self, owner: str, *, edition: int | None = None) -> None:
+    def __init__(self, owner: str, *, edition: int | str | None = None) -> None:
         """`owner` names the set. An apply deletes this owner's other jobs, so the name must be unique.
 
         `edition` applies to each job that does not name its own.
@@ -90,7 +91,12 @@ def _take_schedules(job: api.Job, schedules: Mapping[str, ScheduleOptions]) -> l
         schedules = {"default": {"cron": job.schedule}, **schedules}
     built = []
     for name, options in schedules.items():
-        fields = {"zone": job.zone, **options, "name": name, "job": job.name}
-        built.append(with_payload(api.Schedule, fields.pop("payload", None), fields))
+        fields = {**options, "name": name, "job": job.name}
+        schedule = with_payload(api.Schedule, fields.pop("payload", None), fields)
+        if sum(bool(options.get(key)) for key in _TIMINGS) > 1:
+            raise TypeError(f"schedule {job.name}/{name} can have only one of cron, every and at")
+        if "zone" not in options:
+            schedule.zone = schedule.zone or job.zone
+        built.append(schedule)
     job.schedule = job.zone = ""
     return built

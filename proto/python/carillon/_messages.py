@@ -11,31 +11,13 @@ from uuid import UUID
 
 from google.protobuf.message import Message
 
+from . import _forms
 from ._method import Request
 from ._values import duration, encode, timestamp
+from .api.short_forms import ALIASES as ALIASES
+from .api.short_forms import MAIN_FIELDS
 
-_ATTEMPT_NAMES = {
-    "retries": "retry.retries",
-    "timeout": "timeouts.attempt",
-    "total_timeout": "timeouts.total",
-    "progress_timeout": "timeouts.progress",
-    "start_within": "timeouts.start_within",
-    "finish_within": "timeouts.finish_within",
-    "kill_grace": "timeouts.kill_grace",
-    "without_contact": "timeouts.without_contact",
-}
-#: For each message, the names of the manifest and the paths of the fields that they stand for.
-ALIASES = {
-    "Job": {
-        **_ATTEMPT_NAMES,
-        "timezone": "zone",
-        "concurrency_per_key": "concurrency.limit_per_key",
-        "concurrency_pointer": "concurrency.key_pointer",
-    },
-    "EnqueueRequest": {**_ATTEMPT_NAMES, "not_before": "not_before_time"},
-    "EventDraft": {"not_before": "not_before_time"},
-}
-#: Options of Celery and BullMQ, each with the option that an error suggests and how that one differs.
+#: Options of Celery, BullMQ and schedules, each with the option that an error suggests and how that one differs.
 _FOREIGN_NAMES = {
     "countdown": ("delay", ""),
     "eta": ("not_before", ""),
@@ -52,9 +34,9 @@ _FOREIGN_NAMES = {
     "job_id": ("dedup_key", ""),
     "jobId": ("dedup_key", ""),
     "repeat": ("schedule", ""),
+    "every": ("schedule", ', as in schedule="@every 5m"'),
+    "cron": ("schedule", ""),
 }
-#: The field that is meant if a single value stands in place of a message.
-_MAIN_FIELDS = {"Concurrency": "limit", "EventFilter": "predicate", "SecretReference": "name"}
 
 
 def build(cls: type[Request], fields: Mapping[str, Any]) -> Request:
@@ -84,7 +66,9 @@ def _string_fields(cls: Any) -> frozenset[str]:
 def _fill(message: Any, fields: Mapping[str, Any], prefix: str) -> None:
     known = message.DESCRIPTOR.fields_by_name
     aliases = ALIASES.get(message.DESCRIPTOR.name, {})
-    for name in sorted(fields, key=aliases.__contains__):
+    fields = _forms.with_keys_parsed(message.DESCRIPTOR.name, fields, prefix)
+    # A short key for a part of a message comes after the key for the whole message.
+    for name in sorted(fields, key=lambda name: (name in aliases, "." in aliases.get(name, ""))):
         if name not in known and name not in aliases:
             meant, remark = _FOREIGN_NAMES.get(name, (name, ""))
             # A lower cutoff suggests unrelated options, such as `parent` for `traceparent`.
@@ -142,10 +126,13 @@ def _merge(target: Any, value: Any, path: str) -> None:
         target.MergeFrom(duration(value, path))
     elif name == "Timestamp":
         target.MergeFrom(timestamp(value, path))
-    elif name in _MAIN_FIELDS:
-        _set(target, target.DESCRIPTOR.fields_by_name[_MAIN_FIELDS[name]], value, path)
+    elif name in MAIN_FIELDS:
+        _set(target, target.DESCRIPTOR.fields_by_name[MAIN_FIELDS[name]], value, path)
+    elif name in _forms.MESSAGES:
+        _fill(target, _forms.parsed(_forms.MESSAGES[name], value, path), f"{path}.")
     else:
-        raise TypeError(f"{path} must be a dict or an api.{name}, not {type(value).__name__}")
+        example = ", ".join(f'"{field.name}": ...' for field in target.DESCRIPTOR.fields[:2])
+        raise TypeError(f"{path} must be a dict, such as {{{example}}}, not {value!r:.80}")
 
 
 def _scalar(field: Any, value: Any, path: str) -> Any:
@@ -159,6 +146,8 @@ def _scalar(field: Any, value: Any, path: str) -> Any:
         return encode(value, f"the {path}")
     if field.type == field.TYPE_STRING and not isinstance(value, bytes):
         return text(value, path)
+    if isinstance(value, str) and field.type == field.TYPE_UINT64 and "bytes" in field.name:
+        return _forms.size(value, path)
     return value
 
 

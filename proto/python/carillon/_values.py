@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import math
+import re
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta, timezone
+from fractions import Fraction
 from typing import TYPE_CHECKING, Any, Generic, SupportsFloat, TypeVar, Union
 
 from google.protobuf.duration_pb2 import Duration
@@ -21,8 +24,12 @@ if TYPE_CHECKING:
 else:
     Payload, Config = TypeVar("Payload"), TypeVar("Config")
 
-#: A duration: a number of seconds, or a `timedelta`.
-Seconds = Union[float, timedelta]
+#: A duration: a number of seconds, a `timedelta`, or a text such as "10m" or "1h30m".
+Seconds = Union[float, timedelta, str]
+_MICROSECONDS = {"us": 1, "µs": 1, "ms": 1000, "s": 10**6, "min": 60 * 10**6, "m": 60 * 10**6}
+_MICROSECONDS.update(h=3600 * 10**6, d=86_400 * 10**6, w=7 * 86_400 * 10**6)
+_DURATION_PART = rf"([0-9]{{1,20}}(?:\.[0-9]+)?)({'|'.join(_MICROSECONDS)})"
+_TIME = r"(?i)(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?:(:\d\d)(?:\.(\d{1,9}))?)?(?:Z|([+-]\d\d:\d\d))"
 _DECODER = json.JSONDecoder()
 
 
@@ -119,12 +126,27 @@ def seconds(span: Duration | Timestamp) -> float:
     return span.seconds + span.nanos / 1e9
 
 
+def microseconds(text: str) -> int | None:
+    """Parses a duration such as "90s" or "1h30m". Returns None if the text is not valid."""
+    if not re.fullmatch(f"(?:{_DURATION_PART})+", text):
+        return None
+    parts = re.findall(_DURATION_PART, text)
+    return sum(int(Fraction(number) * _MICROSECONDS[unit]) for number, unit in parts)
+
+
 def to_seconds(value: Seconds, name: str) -> float:
     if isinstance(value, timedelta):
         return value.total_seconds()
-    if not isinstance(value, (int, float, SupportsFloat)) or math.isnan(value):
-        raise TypeError(f"invalid {name} {value!r}: use a number of seconds or a timedelta")
-    return float(value)
+    if isinstance(value, str):
+        found = 0 if value == "0" else microseconds(value.replace(" ", ""))
+        if found is not None:
+            return found / 1e6
+    elif isinstance(value, (int, float, SupportsFloat)) and not math.isnan(value):
+        return float(value)
+    raise TypeError(
+        f"invalid {name} {value!r:.80}: use seconds, a timedelta, or a text such as "
+        '"10m" or "1h30m"'
+    )
 
 
 def duration(value: Seconds | None, name: str = "duration") -> Duration | None:
@@ -138,11 +160,25 @@ def duration(value: Seconds | None, name: str = "duration") -> Duration | None:
     return result
 
 
-def timestamp(time: datetime | None, name: str = "the time") -> Timestamp | None:
-    if time is None:
+def _parsed_time(text: str) -> datetime | None:
+    if found := re.fullmatch(_TIME, text):
+        day, minute, second, fraction, offset = found.groups("")
+        # Before Python 3.11, `fromisoformat` reads only the form that `isoformat` writes.
+        full = f"{day}T{minute}{second or ':00'}.{fraction:0<6.6}{offset or '+00:00'}"
+        with contextlib.suppress(ValueError):
+            return datetime.fromisoformat(full)
+    return None
+
+
+def timestamp(value: datetime | str | None, name: str = "the time") -> Timestamp | None:
+    if value is None:
         return None
+    time = _parsed_time(value) if isinstance(value, str) else value
     if not isinstance(time, datetime):
-        raise TypeError(f"{name} must be a datetime, not {time!r}")
+        raise TypeError(
+            f"invalid {name} {value!r:.80}: use a datetime, or a time with an offset, such as "
+            '"2027-03-28T02:30:00+01:00"'
+        )
     return Timestamp(seconds=int(time.timestamp() // 1), nanos=time.microsecond * 1000)
 
 

@@ -215,7 +215,7 @@ def _enqueued(request: api.EnqueueRequest) -> Enqueued:
     options = _plain(request)
     for alias, path in ALIASES["EnqueueRequest"].items():
         outer, _, inner = path.rpartition(".")
-        if inner in (holder := options.get(outer, {}) if outer else options):
+        if alias != "on" and inner in (holder := options.get(outer, {}) if outer else options):
             options[alias] = holder.pop(inner)
     found = Enqueued(request.job, decode(request.payload, request.content_type, {}))
     found.options = {

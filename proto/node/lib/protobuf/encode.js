@@ -4,6 +4,7 @@ const { isUint8Array } = require("node:util").types;
 const { enums, messages } = require("../../api/schema");
 const { stringify } = require("../json");
 const { WIRE, fieldsOf } = require("./fields");
+const { size } = require("./forms");
 const { expand, invalid, join, object } = require("./options");
 
 /** @type {Record<string, [bigint, bigint]>} */
@@ -31,8 +32,8 @@ function encode(type, message, isSorted = false, path = "") {
     const value = values[name];
     if (value === undefined || (value === null && kind !== "json")) continue;
     const place = join(path, name);
-    if (label === "repeated" && !Array.isArray(value)) throw invalid(place, value, "an array");
-    const items = kind === "map" ? entries(value, place) : label === "repeated" ? value : [value];
+    const isList = label === "repeated" && Array.isArray(value);
+    const items = kind === "map" ? entries(value, place) : isList ? value : [value];
     for (const item of items) {
       const content = convert(kind, item, isSorted, place);
       const isDefault = typeof content === "bigint" ? content === 0n : content.length === 0;
@@ -64,7 +65,7 @@ function convert(kind, value, isSorted, path) {
       if (typeof value === "string" && !/\p{Surrogate}/u.test(value)) return Buffer.from(value);
       throw invalid(path, value, "a well-formed string");
     default: {
-      const number = Number.isInteger(value) ? value : enums[kind][String(value).toUpperCase()];
+      const number = Number.isInteger(value) ? value : enums[kind][String(value).toUpperCase().replaceAll("-", "_")];
       if (number !== undefined) return BigInt(number);
       throw invalid(path, value, `one of ${Object.keys(enums[kind]).slice(1).join(", ")}`);
     }
@@ -74,6 +75,11 @@ function convert(kind, value, isSorted, path) {
 /** @param {string} kind @param {any} value @param {string} path */
 function integer(kind, value, path) {
   const [min, max] = RANGES[kind];
+  if (typeof value === "string" && /bytes\w*$/i.test(path)) {
+    const bytes = size(value);
+    if (bytes === undefined) throw invalid(path, value, 'bytes, or a size such as "512MiB"');
+    value = bytes;
+  }
   const isDecimal = typeof value === "string" && /^\d+$/.test(value);
   const isExact = Number.isSafeInteger(value) || typeof value === "bigint" || isDecimal;
   if (isExact && BigInt(value) >= min && BigInt(value) <= max) return BigInt.asUintN(64, BigInt(value));
