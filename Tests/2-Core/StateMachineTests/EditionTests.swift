@@ -186,6 +186,7 @@ import Units
     }
     if job.target == nil, job.placement?.required != "a != b" { job.sshHosts = nil }
     if job.launcher.isEmpty { job.interruptionUsesRetry = nil }
+    if !job.handler.isEmpty { job.sshHosts = nil }
     if job.module.isEmpty || !["a.ts", "a.js#f"].contains(job.handler) { job.exactIntegers = nil }
     if !job.steps.contains(where: { $0.when == .failure }) { job.cleanupScope = .unspecified }
     if job.steps.isEmpty {

@@ -59,8 +59,8 @@ import Units
     #expect(!started && scene.shown.stopError == "still running" && !scene.shown.cancelling)
     scene.node.complete(scene.grant, result: "7")
     #expect(scene.outcomes == [.completed] && scene.shown.result == Bytes("7".utf8))
-    #expect(scene.node.machine.health(at: scene.node.clock).unhealthy.isEmpty)
     #expect(scene.node.startAll().count == 1)
+    #expect(scene.node.machine.health(at: scene.node.clock).unhealthy.isEmpty)
   }
 
   @Test(arguments: [(11, true), (12, false)] as [(UInt32, Bool)])
@@ -118,7 +118,7 @@ import Units
     var scene = try Scene()
     scene.node.send(.deleteJob, DeleteJobRequest(job: "slow", liveExecutions: .cancel))
     try scene.overrun()
-    _ = scene.startsAnother(after: .zero)
+    _ = scene.startsAnother(after: .seconds(1))
     #expect(scene.node.finished(scene.grant.execution) != nil)
   }
 

@@ -21,6 +21,7 @@ FILES = {
         os.makedirs("imported/deep")
         ledger = open("imported/ledger", "a")
         ledger.write("head")
+        MAX_UNAWAITED_SECONDS = 0  # These tests need leftover work.
         def burn(seconds):
             while time.process_time() < seconds: pass
         def run(c):
@@ -41,6 +42,7 @@ FILES = {
             if (user + system > seconds * 1e6) return;
           }
         }
+        export const maxUnawaitedSeconds = 0;
         export default async (c) => ({ loaded, pid: process.pid, value: await eval(c.payload.code) });
         """,
     "a.ts": 'export { default } from "./a.mjs";',

@@ -49,6 +49,8 @@ CASES = [
     ("js", DONE, "promisify(pbkdf2)('a', 'b', 3e5, 32, 'sha256').then(mark)", "setInterval(() => {}, 1e6)"),
     ("js", DONE, "Promise.race([1, sleep(6e4)]); later(() => later(mark))"),
     ("js", FAILS, "later(boom)"),
+    ("js", FAILS, "setImmediate(() => setImmediate(() => setImmediate(boom)))"),
+    ("js", FAILS, "Promise.resolve().then(() => setTimeout(boom, 100))"),
     ("js", FAILS, "setTimeout(boom, 200)"),
     ("js", IGNORED, "later(boom).catch(() => {})"),
     ("js", IGNORED, "net.connect(port, '127.0.0.1'); setInterval(() => {}, 100)"),

@@ -429,7 +429,7 @@ public struct VersionRule: Sendable {
   public static let allowedRunsExcuseSkips = VersionRule(since: .v12)
   /// An attempt continues for `max_overrun` if its worker cannot stop the timed-out handler.
   public static let overruns = VersionRule(since: .v12)
-  /// The waiting executions of a job that a library has applied start with its newest version, and a prune
+  /// The waiting executions of a job that a library applied start with its newest version, and a prune
   /// that orphans them warns or is refused.
   public static let libraryDeploys = VersionRule(since: .v12)
   /// The rule `unreceivedLeases` also holds for the unary `CloseSession`.

@@ -19,7 +19,6 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 // The directories to clear between attempts, if the process is reused.
 const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
-const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 let isOver = false;
 let maxUnawaitedSeconds;
 let cancellation = new AbortController();
@@ -169,13 +168,12 @@ async function call(handler, context) {
   process.exitCode = undefined; // Only a code that this call sets can fail it.
   try {
     value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
-    await nextTurn();
     // The wait must not turn a finished attempt into a timeout.
     const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
     if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
-    await nextTurn();
+    await new Promise((resolve) => setImmediate(resolve));
     hasEnded = hasEnded && (await finishWrites());
   }
   // An interrupted function has no valid result, whoever sent the signal.

@@ -8,7 +8,7 @@ import diagnostics from "node:diagnostics_channel";
 import { promiseHooks } from "node:v8";
 
 const FILE_OPERATION = /^(FSReq|CloseReq)/;
-const OPERATION = /^(FSReq|CloseReq|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
+const OPERATION = /^(FSReq|CloseReq|Immediate|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
 /** A longer timer that no promise waits for is probably a timeout that was never cleared. */
 const MAX_TIMER_MS = 2000;
 
@@ -129,6 +129,7 @@ export class Work {
 
   /** Waits until the work has ended, and returns false if it does not end within `seconds`. */
   async finish(seconds, signal) {
+    await new Promise((resolve) => setImmediate(resolve));
     this.#hasReturned = true;
     const end = performance.now() + seconds * 1000;
     // One operation often starts the next in a later turn of the event loop.

@@ -59,6 +59,7 @@ extension Job {
       field.copy(stored, &job)
     }
     if approval == nil { job.approval = nil }
+    if job.timeouts?.maxOverrun == nil { job.timeouts = timeouts }
     // A client that sends an event also knows the options that belong to it.
     for field in FieldTable.listening where !event.isEmpty { field.copy(self, &job) }
     if !isCommand { job.expectReboot = expectReboot }

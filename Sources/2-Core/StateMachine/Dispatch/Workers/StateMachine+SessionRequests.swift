@@ -97,7 +97,8 @@ extension StateMachine {
         closeCrashedSession(at: index, crash, reason: request.reason, &output)
       } else {
         let isGoodbye =
-          version.follows(command.item.session == .none ? .unreceivedPolls : .unreceivedLeases)
+          version.follows(.unreceivedPolls)
+          || version.follows(.unreceivedLeases) && command.item.session != .none
         closeSession(
           at: index, reason: version.follows(.workerNotes) ? request.reason : "",
           lastGrant: isGoodbye && request.lastGrant > 0 ? request.lastGrant : .max, &output)
