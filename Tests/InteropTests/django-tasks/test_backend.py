@@ -3,16 +3,14 @@
 import asyncio
 import functools
 import io
+import json
 import sys
 import threading
 import unittest
 from datetime import timedelta
 from unittest import mock
 
-import django
-import postgres
 from asgiref.sync import async_to_sync, sync_to_async
-from django.conf import settings
 from django.core.management import CommandError, call_command
 from django.db import connection, transaction
 from django.tasks import default_task_backend as backend
@@ -21,30 +19,18 @@ from django.tasks.exceptions import TaskResultDoesNotExist, TaskResultMismatch
 from django.test import override_settings
 from django.test.utils import CaptureQueriesContext
 from django.utils import timezone
-from library_case import Case, shared
+from django_case import Case, manage, start_database, tasks_setting
+from library_case import shared
 from nodes import eventually, free_port
 
 import carillon
 from carillon import api
 from carillon._work.attempt import Attempt
-from carillon.django import current_context, job, manage_connections
+from carillon.django import Deduplicated, current_context, job, manage_connections
 from carillon.django._handler import run
 from carillon.django._results import error_of, new_id
 from carillon.django._tasks import ambiguous, cluster_priority, job_options
 
-
-def tasks_setting(**options):
-    path = "carillon.django.backend.CarillonBackend"
-    options = {"NAME": "unit", "TIMEOUT": 30, "JOBS": {"retry": {"delay": 0.01}}, **options}
-    return {"default": {"BACKEND": path, "QUEUES": [], "OPTIONS": options}}
-
-
-settings.configure(
-    INSTALLED_APPS=["carillon.django"],
-    DATABASES={"default": {"ENGINE": "django.db.backends.postgresql", "NAME": "postgres"}},
-    TASKS=tasks_setting(),
-)
-django.setup()
 started, cancelled = threading.Event(), threading.Event()
 
 
@@ -83,7 +69,7 @@ async def endless():
         cancelled.set()
 
 
-@job(deduplication={"conflict": "throttle", "window": 3600})
+@job(deduplication={"conflict": "throttle", "window": 3600}, deduplication_key=[])
 @task
 def throttled(value):
     return value
@@ -99,7 +85,7 @@ async def wrapped():
     return 7
 
 
-@job(deduplication={"conflict": "debounce", "window": 3600})
+@job(deduplication={"conflict": "debounce", "window": 3600}, deduplication_key=[])
 @task
 def debounced(value=None):
     return value
@@ -115,17 +101,11 @@ def query(statement):
         return cursor.execute(statement).fetchone()[0]
 
 
-def manage(*arguments):
-    call_command(*arguments, stdout=(output := io.StringIO()))
-    return output.getvalue()
-
-
 def setUpModule():
-    postgres.server()
+    start_database()
     unittest.enterModuleContext(
         override_settings(TASKS=tasks_setting(ENDPOINTS=shared().addresses))
     )
-    manage("migrate")
     manage("carillon_apply")
     worker = carillon.Worker(shared().addresses)
     worker.include(backend.jobs())
@@ -137,17 +117,6 @@ def setUpModule():
 
 
 class Backend(Case):
-    def finished(self, result):
-        eventually("the task's end", lambda: result.refresh() or result.is_finished, 60)
-        return result
-
-    def executions(self, result):
-        return list(self.client.executions(f'labels.django-task = "{result.id}"'))
-
-    def relay(self):
-        backend.outbox.rows.exclude(next_try=None).update(next_try=timezone.now())
-        backend.outbox.send_due(threading.Event())
-
     def test_a_result_has_the_value_and_the_times(self):
         value = {"text": "é\0🎉", "numbers": [2**70, 0.1]}
         result = self.finished(async_to_sync(echo.aenqueue)(value=value))
@@ -157,7 +126,7 @@ class Backend(Case):
         self.assertRaises(TaskResultMismatch, flaky.get_result, result.id)
         [execution] = self.executions(result)
         self.assertEqual((execution.queue, execution.priority), ("fast", 3))
-        for id in new_id(), "0" * 40, "", '" OR job:*', "\0", "u" * 13, execution.id:
+        for id in new_id(), "0" * 40, "", '" OR job:*', "\0", "u" * 13, 123, None, execution.id:
             self.assertRaises(TaskResultDoesNotExist, echo.get_result, id)
 
     def test_using_reaches_the_cluster_and_the_result(self):
@@ -215,27 +184,23 @@ class Backend(Case):
         self.assertEqual(ends, [("FAILED", 1, Exception), ("FAILED", 2, TimeoutError)])
 
     def test_a_deduplicated_task_has_the_result_of_the_execution_that_did_its_work(self):
-        first, second = throttled.enqueue(1), throttled.enqueue(2)
+        first, second = throttled.enqueue(1), throttled.enqueue(value=1)
         self.assertEqual([self.finished(one).return_value for one in (first, second)], [1, 1])
         duplicates = backend.outbox.duplicates
-        duplicates.add(new_id(), "000000000zzzz")
+        duplicates.add(new_id(), "000000000zzzz", b"{}", True)
         with duplicates._rows() as rows:
             rows.update(next_check=timezone.now())
-        duplicates.prune(timedelta(seconds=30))
+        duplicates.prune()
         self.assertEqual({row.id for row in rows.all()}, {first.id, second.id})
 
-        manage("migrate", "carillon", "0001")
         self.addCleanup(manage, "migrate")
-        with self.assertLogs("carillon"):
+        for migration in "0002", "0001":
+            manage("migrate", "carillon", migration)
             third = throttled.enqueue(3)
-        with transaction.atomic():
-            self.assertRaises(TaskResultDoesNotExist, third.refresh)
-            self.assertEqual(query("select 1"), 1)
-
-    def test_a_replaced_task_has_the_result_of_its_replacement(self):
-        self.addCleanup(manage, "flush", "--no-input")
-        ids = [debounced.enqueue(number).id for number in range(3)]
-        self.assertEqual([debounced.get_result(id).args for id in ids], [[2]] * 3)
+            with transaction.atomic():
+                self.assertRaises(TaskResultDoesNotExist, third.refresh)
+                self.assertEqual(query("select 1"), 1)
+            self.assertFalse(backend.outbox.rows)
 
     def test_a_task_is_found_if_an_operators_deduplication_has_replaced_it(self):
         self.addCleanup(manage, "flush", "--no-input")
@@ -244,7 +209,9 @@ class Backend(Case):
         self.client.call(api.JobService.UpdateJob, request)
         later = plain.using(run_after=timezone.now() + timedelta(days=1))
         ids = [later.enqueue(number).id for number in range(2)]
-        self.assertEqual([plain.get_result(id).args for id in ids], [[1]] * 2)
+        self.client.cancel(self.executions(plain.get_result(ids[1]))[0].id)
+        ends = [plain.get_result(id).errors[0].exception_class for id in ids]
+        self.assertEqual(ends, [Deduplicated, Exception])
 
     def test_a_task_that_had_to_wait_does_not_replace_a_newer_one(self):
         self.addCleanup(manage, "flush", "--no-input")
@@ -257,12 +224,13 @@ class Backend(Case):
         outbox.send_due(threading.Event())
         outbox.rows.filter(id=first.id).update(next_try=timezone.now())
         eventually("the relay", lambda: outbox.send_due(threading.Event()) or not outbox.rows)
-        self.assertEqual(debounced.get_result(newest.id).args, [3])
+        [execution] = self.executions(newest)
+        self.assertEqual(json.loads(self.client.execution(execution.id).payload)["args"], [3])
 
     def test_recording_a_duplicate_does_not_read_before_it_locks(self):
         self.addCleanup(manage, "flush", "--no-input")
         with CaptureQueriesContext(connection) as queries:
-            backend.outbox.duplicates.add(new_id(), "000000000zzzz")
+            backend.outbox.duplicates.add(new_id(), "000000000zzzz", b"{}", True)
         # SQLite fails such a transaction at once if another connection is writing.
         self.assertNotIn("BEGIN SELECT", " ".join(one["sql"] for one in queries))
 
@@ -342,13 +310,13 @@ class Backend(Case):
         self.assertEqual([self.finished(one).return_value for one in results], [0, 1, 2])
 
     def test_a_rejected_task_fails_and_is_kept(self):
-        for size in 1 << 20, 5 << 20:
+        with mock.patch.object(backend.outbox.cluster, "check"):  # The limit was higher then.
             with self.assertLogs("carillon", "ERROR"):
-                result = echo.enqueue("x" * size)
-            self.assertEqual(self.finished(result).status, "FAILED")
-            self.assertIn("unit.echo  rejected", manage("carillon_unsent"))
-            self.assertIn("unit.echo  waiting", manage("carillon_unsent", "--retry"))
-            self.assertEqual(manage("carillon_unsent", "--discard", result.id), "1 discarded\n")
+                result = echo.enqueue("x" * (1 << 20))
+        self.assertEqual(self.finished(result).status, "FAILED")
+        self.assertIn("unit.echo  rejected", manage("carillon_unsent"))
+        self.assertIn("unit.echo  waiting", manage("carillon_unsent", "--retry"))
+        self.assertEqual(manage("carillon_unsent", "--discard", result.id), "1 discarded\n")
 
     def test_invalid_arguments_fail_in_the_caller(self):
         for arguments in [1, 2], [object()], [float("nan")]:
@@ -414,6 +382,7 @@ class Backend(Case):
             ({"ENDPOINT": "a"}, "unknown option 'ENDPOINT'"),
             ({"DATABASE": "other"}, "invalid DATABASE"),
             ({"TIMEOUT": "2"}, "invalid TIMEOUT"),
+            ({"EDITION": 2026}, "invalid EDITION"),
             ({"JOBS": {"retrys": 1}}, "unknown option 'retrys'"),
             ({"JOBS": {"schedule": "@daily"}}, "schedule 'default' of task .*flaky.*'failures'"),
         ]:

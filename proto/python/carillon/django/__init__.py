@@ -4,6 +4,6 @@ Django imports this package before its models can be used, so the task backend i
 """
 
 from ._connections import manage_connections
-from ._tasks import current_context, job
+from ._tasks import Deduplicated, current_context, job
 
-__all__ = ["current_context", "job", "manage_connections"]
+__all__ = ["Deduplicated", "current_context", "job", "manage_connections"]

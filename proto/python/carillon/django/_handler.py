@@ -5,6 +5,7 @@ from __future__ import annotations
 import asyncio
 import contextlib
 import inspect
+import logging
 import os
 import socket
 import traceback
@@ -19,7 +20,10 @@ from django.utils.json import normalize_json
 
 from .. import api
 from .._context import Context
-from .._values import encode, sendable
+from .._json import dumps_result
+from .._values import sendable
+from .._work import coroutines, records
+from .._work.runner import _DEFAULT_RESULT_BYTES
 from . import _results as results
 from ._tasks import check_arguments, is_argument_error, running
 
@@ -31,8 +35,29 @@ _SCHEDULED_DEPLOY_SECONDS = 300
 _MAX_SUMMARY_BYTES, _MAX_TRACEBACK_BYTES = 500, 3400
 
 
-class TaskFailed(Exception):
-    """Its message becomes the attempt's error, in the form that `error_of` reads."""
+class TaskFailed(SyntaxError):
+    """Its text becomes the attempt's error, in the form that `error_of` reads.
+
+    The worker logs it after its cause, which has the whole traceback. Only for a `SyntaxError` does
+    Python then print `msg` instead of the text, which would repeat that traceback.
+    """
+
+    def __init__(self, text: str) -> None:
+        super().__init__(text.partition("\n")[0])
+        self.text_of_attempt = text
+
+    def __str__(self) -> str:
+        return self.text_of_attempt
+
+
+def _skip_copy(record: logging.LogRecord) -> bool:
+    """Keeps Django's record of a failed task out of the attempt's log, which gets the traceback anyway."""
+    if record.funcName == "log_task_finished" and record.exc_info and running.get():
+        records._copied.set(record)
+    return True
+
+
+logging.getLogger("django.tasks").addFilter(_skip_copy)
 
 
 def worker_name() -> str:
@@ -48,10 +73,10 @@ def run(task: Task[..., Any], context: Context) -> Any:
     except BaseException as error:
         if is_argument_error(task, error):
             _wait_for_deploy(context)
-        text, is_whole = _describe(error, context)
+        text = _describe(error, context)
         result.errors.append(results.error_of(text))
         _finish(result, context, TaskResultStatus.FAILED)
-        raise TaskFailed(text) from (None if is_whole else error)
+        raise TaskFailed(text) from error
     else:
         results.update(result, _return_value=value)
         _finish(result, context, TaskResultStatus.SUCCESSFUL)
@@ -105,7 +130,14 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
         value = async_to_sync(_cancellable)(value, context)
     try:
         value = normalize_json(value)
-        encode(value, "the result")
+        # The worker checks the result too, but only after `task_finished` has announced the outcome.
+        size = len(dumps_result(value)[0])
+        limit = context._attempt.lease.max_result_bytes or _DEFAULT_RESULT_BYTES
+        if size > limit:
+            raise ValueError(
+                f"the result is {size} bytes, which exceeds the limit of {limit} bytes: "
+                "store the data, and return its ID"
+            )
     except Exception:
         context.no_retry()  # The task has done its work, which a retry would repeat.
         raise
@@ -113,17 +145,32 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
 
 
 async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
-    loop, task = asyncio.get_running_loop(), asyncio.current_task()
-    assert task
+    """Does for the event loop of `async_to_sync` what `Coroutines.wait` does for the worker's."""
+    loop, task, attempt = asyncio.get_running_loop(), asyncio.current_task(), context._attempt
+    was_cancelled = False
+
+    def cancel_here() -> None:
+        nonlocal was_cancelled
+        was_cancelled = bool(task and task.cancel())
 
     def cancel() -> None:
         with contextlib.suppress(RuntimeError):  # The loop is closed.
-            loop.call_soon_threadsafe(task.cancel)
+            loop.call_soon_threadsafe(cancel_here)
 
-    context._attempt.cancel_task = cancel
-    if context.signal.is_set():
+    loop.set_task_factory(coroutines._create_task)
+    coroutines._tasks.set(started := coroutines._Tasks())
+    attempt.cancel_task = cancel
+    if attempt.signal.is_set():  # Reading `context.signal` would claim that the task watches it.
         cancel()
-    return await awaitable
+    try:
+        value = await awaitable
+        await coroutines.check_tasks()
+        return value
+    finally:
+        started.close()
+        if not was_cancelled:  # The coroutine has done all its work, so its outcome counts.
+            attempt.cancel_task = None
+        await coroutines._cancel_started("the task")
 
 
 def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:
@@ -148,15 +195,18 @@ def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultSt
     task_finished.send_robust(type(result.task.get_backend()), task_result=result)
 
 
-def _describe(error: BaseException, context: Context) -> tuple[str, bool]:
-    """Returns the attempt's error, and whether it contains the whole traceback."""
+def _describe(error: BaseException, context: Context) -> str:
+    """Returns the attempt's error: a summary in one line, and the end of the traceback."""
     cls, frames = type(error), error.__traceback__
     while frames and frames.tb_frame.f_code.co_filename == __file__:
         frames = frames.tb_next
     # Masking comes first, because it would not recognize a part of a secret.
     mask = context.mask
-    message = mask(str(error)).partition("\n")[0]
+    try:
+        message = " ".join(mask(str(error)).split())
+    except Exception:  # The exception's own methods are the task's code too.
+        message = ""
     summary = sendable(f"{cls.__module__}.{cls.__qualname__}: {message}", _MAX_SUMMARY_BYTES)
     trace = mask("".join(traceback.format_exception(cls, error, frames))).encode(errors="replace")
     end = trace[-_MAX_TRACEBACK_BYTES:]
-    return f"{summary}\n{end.decode(errors='ignore')}", end == trace
+    return f"{summary}\n{end.decode(errors='ignore')}"

@@ -9,7 +9,7 @@ import sys
 import time
 from collections.abc import Mapping
 from datetime import datetime, timezone
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from django.conf import settings
 from django.tasks import Task, TaskResult, TaskResultStatus
@@ -20,7 +20,11 @@ from django.utils.timezone import make_naive
 from .. import api
 from .._messages import with_payload
 from .._values import decode, time_of
-from ._tasks import cluster_priority, fits_inner_function
+from ._keys import ALL_ARGUMENTS, Call, Parameters
+from ._tasks import Deduplicated, cluster_priority, fits_inner_function
+
+if TYPE_CHECKING:
+    from .models import DeduplicatedTask
 
 #: The indexed label that holds the result's ID, which Django needs before the execution exists.
 ID_LABEL = "django-task"
@@ -76,7 +80,7 @@ def new_result(
     """Returns the result of a task that has not started. Raises `TypeError` for a malformed payload."""
     if not (
         isinstance(payload, dict)
-        and payload.keys() <= {"args", "kwargs"}
+        and payload.keys() <= {"args", "kwargs", "keys"}
         and isinstance(payload.get("args", []), list)
         and isinstance(payload.get("kwargs", {}), dict)
     ):
@@ -116,13 +120,9 @@ def result_of(task: Task[..., Any], id: str, execution: api.Execution) -> TaskRe
         result = new_result(task, id, {}, execution.labels)
     attempts = execution.attempts
     status = _STATUSES.get(execution.state, TaskResultStatus.FAILED)
-    errors = [
-        error_of(one.error, TimeoutError if one.outcome == api.Attempt.TIMEOUT else Exception)
-        for one in attempts
-        if one.outcome in _FAILURES
-    ]
-    if status == TaskResultStatus.FAILED and not errors:
-        errors = [error_of(f"the execution ended as {api.Execution.State.Name(execution.state)}")]
+    errors = [_error_of_attempt(one) for one in attempts if one.outcome in _FAILURES]
+    if status == TaskResultStatus.FAILED and not (attempts and attempts[-1].outcome in _FAILURES):
+        errors.append(_error_of_end(execution))
     workers = {execution.attempt: execution.worker, **{one.number: one.worker for one in attempts}}
     update(
         result,
@@ -138,15 +138,85 @@ def result_of(task: Task[..., Any], id: str, execution: api.Execution) -> TaskRe
     return result
 
 
+def result_of_duplicate(
+    task: Task[..., Any], row: DeduplicatedTask, execution: api.Execution
+) -> TaskResult[..., Any]:
+    """Shares the result of the execution only if that has the same arguments as the deduplicated task."""
+    shared = result_of(task, row.id, execution)
+    if row.payload is None:  # Release 0.5.0 did not record the arguments.
+        own = {}
+        if execution.dedup_key != "*" or not Parameters(task).signature.parameters:
+            return shared
+    else:
+        own = decode(bytes(row.payload), "")
+        other = {"args": shared.args, "kwargs": shared.kwargs}
+        if Call(task, own).key(ALL_ARGUMENTS) == Call(task, other).key(ALL_ARGUMENTS):
+            return shared
+    result = new_result(task, row.id, own, {})
+    # A later call may still bring these arguments back, and a final status must not change.
+    if row.was_dropped or execution.attempt or shared.is_finished:
+        text = (
+            f"{Deduplicated.__module__}.{Deduplicated.__name__}: this call did not run, because "
+            f"execution {execution.id} has the same deduplication key and other arguments"
+        )
+        end = None if row.was_dropped else shared.started_at or shared.finished_at
+        update(
+            result,
+            status=TaskResultStatus.FAILED,
+            errors=[error_of(text)],
+            finished_at=end or result.enqueued_at,
+        )
+    return result
+
+
+def _error_of_attempt(attempt: api.Attempt) -> TaskError:
+    if attempt.outcome == api.Attempt.LOST and not attempt.error:
+        return error_of(f"attempt {attempt.number} was lost with its worker {attempt.worker}")
+    return error_of(
+        attempt.error, TimeoutError if attempt.outcome == api.Attempt.TIMEOUT else Exception
+    )
+
+
+def _error_of_end(execution: api.Execution) -> TaskError:
+    """Explains an end that no failed attempt explains, such as a cancellation or `on_lost: fail`."""
+    last = execution.attempts[-1] if execution.attempts else api.Attempt()
+    was_interrupted = (execution.state, last.outcome) == (execution.FAILED, last.INTERRUPTED)
+    reasons = execution.cancel_reason, execution.end_reason, last.error if was_interrupted else ""
+    state = f"the execution ended as {api.Execution.State.Name(execution.state)}"
+    text = ": ".join(dict.fromkeys(filter(None, [state, *reasons]))).replace("\n", " ")
+    return error_of(text, TimeoutError if execution.state == execution.TIMEOUT else Exception)
+
+
+class _NestedError(TaskError):
+    """An error of a class such as `Order.DoesNotExist`, which Django's `import_string` cannot find."""
+
+    @property
+    def exception_class(self) -> type[BaseException]:
+        return _loaded_class(self.exception_class_path) or Exception
+
+
 def error_of(text: str, fallback: type[Exception] = Exception) -> TaskError:
     """Reads an attempt's error: a line with the exception's class and message, and then the traceback."""
     path = text.partition(":")[0]
-    module, _, name = path.rpartition(".")
     # `TaskError.exception_class` imports the path, so it must name a class that is already loaded.
-    cls = getattr(sys.modules.get(module), "__dict__", {}).get(name)
-    if not (isinstance(cls, type) and issubclass(cls, BaseException)):
+    if not _loaded_class(path):
         path = f"{fallback.__module__}.{fallback.__name__}"
-    return TaskError(exception_class_path=path, traceback=text.partition("\n")[2] or text)
+    cls = TaskError if path.rpartition(".")[0] in sys.modules else _NestedError
+    return cls(exception_class_path=path, traceback=text.partition("\n")[2] or text)
+
+
+def _loaded_class(path: str) -> type[BaseException] | None:
+    """Reads only dictionaries, because an attribute may import a module or run other code."""
+    names = path.split(".")
+    for count in range(len(names) - 1, 0, -1):
+        found: Any = sys.modules.get(".".join(names[:count]))
+        for name in names[count:]:
+            is_scope = issubclass(type(found), (type, type(sys)))
+            found = vars(found).get(name) if is_scope else None
+        if issubclass(type(found), type) and issubclass(found, BaseException):
+            cls: type[BaseException] = found
+            return cls
+    return None
 
 
 def update(result: TaskResult[..., Any], **values: Any) -> None:

@@ -26,28 +26,58 @@ defined: dict[str, dict[str, Task[..., Any]]] = {}
 ambiguous: set[tuple[str, str]] = set()
 #: The arguments of `job`, by the task's dotted path.
 job_options: dict[str, dict[str, Any]] = {}
+#: The parameters that form a task's keys, by the task's dotted path and the argument of `job`.
+key_names: dict[str, dict[str, str | Sequence[str]]] = {}
 running: ContextVar[Context | None] = ContextVar("carillon_task", default=None)
+
+
+class Deduplicated(Exception):
+    """The error in the result of a call that did not run, because a call with other arguments did."""
 
 
 def job(
     *,
     name: str | None = None,
     schedules: Mapping[str, ScheduleOptions] | None = None,
+    concurrency_key: str | Sequence[str] | None = None,
+    deduplication_key: str | Sequence[str] | None = None,
+    fairness_key: str | Sequence[str] | None = None,
     **options: Unpack[JobOptions],
 ) -> Callable[[T], T]:
     """Returns a decorator that sets the options and schedules of a task's job. Put it above `@task`.
 
     `name` replaces the task's dotted path in the job's name, so that the function can be moved.
+    Each key is the name of a parameter, a list of such names, or "*" for all arguments.
     """
     if options.keys() & {"queue", "priority"}:
         raise TypeError("@job takes no queue or priority: pass queue_name or priority to @task")
     # Reports a mistake at its own line, whichever backend is configured.
-    Jobs("check").job(name or "task", schedules=schedules, **options)
+    jobs = Jobs("check")
+    jobs.job(name or "task", schedules=schedules, **options)(print)
+    [built] = (one.job for one in jobs)
+    keys = {}
+    for option, names, pointer in (
+        ("concurrency_key", concurrency_key, built.concurrency.key_pointer),
+        ("deduplication_key", deduplication_key, built.deduplication.key_pointer),
+        ("fairness_key", fairness_key, built.fairness_pointer),
+    ):
+        if names is None:
+            continue
+        if not isinstance(names, Sequence) or not all(isinstance(one, str) for one in names):
+            raise TypeError(
+                f'invalid {option} {names!r}: name parameters, as in ["account", "day"]'
+            )
+        if pointer:
+            raise TypeError(
+                f"{option} and the pointer {pointer!r} are the same option: pass only one"
+            )
+        keys[option] = names
 
     def declare(task: T) -> T:
         if not hasattr(task, "module_path"):
             raise TypeError("@job needs a task: put it above @task")
         job_options[task.module_path] = {"name": name, "schedules": schedules, **options}
+        key_names[task.module_path] = keys
         return task
 
     return declare
@@ -56,6 +86,27 @@ def job(
 def current_context() -> Context | None:
     """Returns the context of the running task, or None unless `carillon_worker` is running a task."""
     return running.get()
+
+
+def stand_in(path: str, backend: str) -> Task[..., Any]:
+    """Returns a task that describes a result whose function has left the code. It cannot be enqueued."""
+    from django.tasks import Task
+
+    def missing(*_: Any, **__: Any) -> None:
+        raise LookupError(f"task {path} no longer exists in this program")
+
+    missing.__module__, _, missing.__qualname__ = path.rpartition(".")
+    missing.__name__ = missing.__qualname__
+    # The constructor would register the task, and the next apply would create its job again.
+    task = object.__new__(Task)
+    values = {"priority": 0, "queue_name": "default", "run_after": None, "takes_context": False}
+    for name, value in {**values, "func": missing, "backend": backend}.items():
+        object.__setattr__(task, name, value)
+    return task
+
+
+def is_stand_in(task: Task[..., Any]) -> bool:
+    return getattr(task.func, "__globals__", None) is globals()
 
 
 def cluster_priority(priority: int) -> int:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import contextlib
 import functools
 import importlib
 import math
@@ -16,24 +15,30 @@ from django.conf import settings
 from django.core import checks
 from django.core.exceptions import ImproperlyConfigured
 from django.db import DEFAULT_DB_ALIAS
-from django.tasks import DEFAULT_TASK_QUEUE_NAME, Task, TaskResult, TaskResultStatus
+from django.tasks import Task, TaskResult, TaskResultStatus
 from django.tasks.backends.base import BaseTaskBackend
 from django.tasks.exceptions import InvalidTask, TaskResultDoesNotExist
 from django.tasks.signals import task_enqueued
 from django.utils.module_loading import autodiscover_modules
 
 from .. import api
-from .._errors import Error, NotFound
-from .._jobs import Jobs
-from .._messages import ALIASES
+from .._errors import Error
+from .._jobs import Jobs, definition
 from .._nodes import Credentials
 from .._values import decode
-from . import _handler, _tasks
+from . import _handler, _jobs, _keys, _tasks
 from . import _results as results
 from ._outbox import Outbox
 
 _CONNECTION = ["ENDPOINTS", *map(str.upper, Credentials.__annotations__)]
-_DEFAULTS = {"NAME": "", "DATABASE": DEFAULT_DB_ALIAS, "TIMEOUT": 2, "IMPORTS": [], "JOBS": {}}
+_DEFAULTS = {
+    "NAME": "",
+    "DATABASE": DEFAULT_DB_ALIAS,
+    "TIMEOUT": 2,
+    "IMPORTS": [],
+    "JOBS": {},
+    "EDITION": None,
+}
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,127}")
 #: Django creates a backend for each thread, but a process needs only one client for the same options.
 _outboxes: dict[tuple[int, str], Outbox] = {}
@@ -58,11 +63,14 @@ class CarillonBackend(BaseTaskBackend):
             if problems := list(self._problems()):
                 raise ImproperlyConfigured(f"TASKS[{self.alias!r}]: {'; '.join(problems)}")
             name, database, timeout = (self.options[one] for one in ("NAME", "DATABASE", "TIMEOUT"))
-            _outboxes.setdefault(key, Outbox(name, database, timeout, self.connection))
+            outbox = Outbox(name, database, timeout, self.connection, self._set_keys)
+            _outboxes.setdefault(key, outbox)
         return _outboxes[key]
 
     def validate_task(self, task: Task[..., Any]) -> None:
         """Django calls this method for every new task, which is how the backend learns of them."""
+        if _tasks.is_stand_in(task):
+            raise InvalidTask(f"task {task.module_path} no longer exists in this program")
         super().validate_task(task)
         if self._defined.setdefault(task.module_path, task).func is not task.func:
             # Only `jobs` raises the error, because a shell may reload a module.
@@ -76,15 +84,31 @@ class CarillonBackend(BaseTaskBackend):
         outbox, defined = self.outbox, self._defined[task.module_path]
         result = results.new_result(task, results.new_id(), {"args": [*args], "kwargs": kwargs}, {})
         request = results.request_of(result, defined, self._job_name(task))
-        if self._job_options(task).get("deduplication"):
+        if request.queue and not _NAME.fullmatch(request.queue):
+            raise InvalidTask(
+                f"invalid queue name {request.queue!r}: use at most 128 ASCII letters, digits, dots, "
+                "dashes and underscores"
+            )
+        options = _jobs.options_of(defined, self.options)
+        options.pop("schedules", None)
+        job = definition(request.job, options)
+        _jobs.add_pointers(job, defined)
+        # These keys apply if the process that sends the task cannot read the job, or lacks the function.
+        _keys.set_keys(request, job, defined)
+        if job.deduplication.ByteSize():
             request.labels[results.REPLACEABLE_LABEL] = "true"
-        outbox.add(result.id, request)
-        task_enqueued.send(type(self), task_result=result)
+        outbox.cluster.check(request, has_schema=bool(job.payload_schema))
+        row = outbox.add(result.id, request)
+        try:
+            task_enqueued.send(type(self), task_result=result)
+        finally:  # Outside a transaction, this sends the task at once, and it may then start.
+            outbox.send_on_commit(row)
         return result
 
     def get_result(self, result_id: str) -> TaskResult[..., Any]:
+        result_id, outbox = str(result_id), self.outbox
         # The row is read first, because it is deleted only once the execution exists.
-        if results.time_of_id(result_id) and (row := self.outbox.rows.filter(id=result_id).first()):
+        if results.time_of_id(result_id) and (row := outbox.rows.filter(id=result_id).first()):
             request = api.EnqueueRequest.FromString(bytes(row.request))
             payload = decode(request.payload, "")
             result = results.new_result(self._task(row.job), result_id, payload, request.labels)
@@ -94,42 +118,30 @@ class CarillonBackend(BaseTaskBackend):
             return result
         # A scheduled run has no label, and goes by the ID of its execution.
         is_execution = re.fullmatch("[0-9A-Za-z]{13}", result_id)
-        if id := result_id if is_execution else self.outbox.find(result_id):
-            with contextlib.suppress(NotFound):
-                execution = self.outbox.client.execution(id)
-                if execution.labels.get(results.ID_LABEL, execution.id) == result_id:
-                    return results.result_of(self._task(execution.job), result_id, execution)
-        if results.time_of_id(result_id) and (id := self.outbox.duplicates.execution(result_id)):
-            with contextlib.suppress(NotFound):
-                execution = self.outbox.client.execution(id)
-                return results.result_of(self._task(execution.job), result_id, execution)
+        if id := result_id if is_execution else outbox.find(result_id):
+            execution = outbox.cluster.execution(id)
+            if execution and execution.labels.get(results.ID_LABEL, execution.id) == result_id:
+                return results.result_of(self._task_of(execution), result_id, execution)
+        if results.time_of_id(result_id) and (duplicate := outbox.duplicates.get(result_id)):
+            if execution := outbox.cluster.execution(duplicate.execution):
+                return results.result_of_duplicate(self._task_of(execution), duplicate, execution)
         raise TaskResultDoesNotExist(result_id)
 
     def jobs(self) -> Jobs:
         """Imports the project's tasks, and returns their jobs."""
         self._import_tasks()
         jobs = Jobs(self.options["NAME"])
-        for path, task in sorted(self._defined.items()):
-            if (self.alias, path) in _tasks.ambiguous:
+        for task in self._sorted_tasks():
+            if (self.alias, path := task.module_path) in _tasks.ambiguous:
                 raise InvalidTask(
                     f"several tasks have the path {path}, so a worker cannot tell them apart: "
                     "define a function with its own name for each"
                 )
-            options = self._job_options(task)
-            options["name"] = self._job_name(task)
-            indexed = options.get("indexed_labels") or []
-            options["indexed_labels"] = [*indexed, {"key": results.ID_LABEL}]
-            if task.queue_name != DEFAULT_TASK_QUEUE_NAME:
-                options["queue"] = task.queue_name
-            if task.priority:
-                options["priority"] = _tasks.cluster_priority(task.priority)
-            jobs.job(**options)(functools.partial(_handler.run, task))
-            for name, schedule in _schedules(options).items():
-                try:
-                    run = results.new_result(task, "", schedule.get("payload") or {}, {})
-                    _tasks.check_arguments(task, run.args, run.kwargs)
-                except TypeError as error:
-                    raise InvalidTask(f"schedule {name!r} of task {path}: {error}") from None
+            handler = functools.partial(_handler.run, task)
+            jobs.job(self._job_name(task), **_jobs.options_of(task, self.options))(handler)
+        for declared, task in zip(jobs, self._sorted_tasks()):
+            _jobs.add_pointers(declared.job, task)
+            _jobs.complete_schedules(declared, task)
         return jobs
 
     def check(self, **kwargs: Any) -> list[checks.CheckMessage]:
@@ -138,10 +150,15 @@ class CarillonBackend(BaseTaskBackend):
             return [checks.Error(problem, obj=place, id="carillon.E001") for problem in problems]
         self._import_tasks()  # An error in the project's own code needs its traceback.
         try:
-            self.jobs()
+            declarations = list(zip(self.jobs(), self._sorted_tasks()))
+            found = list(_jobs.key_problems(declarations, self.options["JOBS"]))
         except (InvalidTask, TypeError, ValueError) as error:
             return [checks.Error(str(error), obj=place, id="carillon.E002")]
-        return []
+        levels = {"E": checks.ERROR, "W": checks.WARNING}
+        return [
+            checks.CheckMessage(levels[id[0]], text, obj=place, id=f"carillon.{id}")
+            for id, text in found
+        ]
 
     def _problems(self) -> Iterator[str]:
         options, known = self.options, [*_DEFAULTS, *_CONNECTION]
@@ -160,6 +177,8 @@ class CarillonBackend(BaseTaskBackend):
             yield f"invalid TIMEOUT {options['TIMEOUT']!r}: use a positive number of seconds"
         if not isinstance(options["IMPORTS"], (list, tuple)):
             yield f"invalid IMPORTS {options['IMPORTS']!r}: use a list of modules"
+        if options["EDITION"] not in (None, 2027):
+            yield f"invalid EDITION {options['EDITION']!r}: use the number 2027"
 
     def _import_tasks(self) -> None:
         autodiscover_modules("tasks")
@@ -169,9 +188,8 @@ class CarillonBackend(BaseTaskBackend):
         ):
             importlib.import_module(module)
 
-    def _job_options(self, task: Task[..., Any]) -> dict[str, Any]:
-        own = _tasks.job_options.get(task.module_path, {})
-        return {**_without_other_spellings(self.options["JOBS"], own), **own}
+    def _sorted_tasks(self) -> list[Task[..., Any]]:
+        return [task for _, task in sorted(self._defined.items())]
 
     def _job_name(self, task: Task[..., Any]) -> str:
         own = _tasks.job_options.get(task.module_path, {}).get("name") or task.module_path
@@ -183,32 +201,29 @@ class CarillonBackend(BaseTaskBackend):
             )
         return name
 
-    def _task(self, job: str) -> Task[..., Any]:
-        for is_second_search in False, True:
-            if is_second_search:
-                self._import_tasks()
-            for task in list(self._defined.values()):
-                if self._job_name(task) == job:
-                    return task
-        raise TaskResultDoesNotExist(f"this program has no task for the job {job!r}")
+    def _set_keys(self, request: api.EnqueueRequest, job: api.Job) -> None:
+        if task := self._defined_task(request.job, job.name):
+            _keys.set_keys(request, job, task)
 
+    def _defined_task(self, *jobs: str) -> Task[..., Any] | None:
+        tasks = list(self._defined.values())
+        return next((one for job in jobs for one in tasks if self._job_name(one) == job), None)
 
-def _without_other_spellings(defaults: dict[str, Any], own: dict[str, Any]) -> dict[str, Any]:
-    """Drops the defaults that `own` sets under another name, such as `retries` for `retry.retries`."""
-    kept = dict(defaults)
-    for alias, path in ALIASES["Job"].items():
-        group, _, name = path.rpartition(".")
-        members = own.get(group) if group else own
-        if isinstance(members, dict) and members.get(name) is not None:
-            kept.pop(alias, None)
-        if own.get(alias) is not None:
-            if not group:
-                kept.pop(name, None)
-            elif isinstance(kept.get(group), dict):
-                kept[group] = {**kept[group], name: None}
-    return kept
+    def _task_of(self, execution: api.Execution) -> Task[..., Any]:
+        # Between the rename of a job and the deploy, the handler still has the name that the code has.
+        return self._task(execution.job, execution.handler)
 
-
-def _schedules(options: dict[str, Any]) -> dict[str, Any]:
-    default: dict[str, Any] = {"default": {}} if options.get("schedule") else {}
-    return {**default, **(options.get("schedules") or {})}
+    def _task(self, job: str, handler: str = "") -> Task[..., Any]:
+        """Returns the job's task, or a stand-in if the job is ours and its function has left the code."""
+        if task := self._defined_task(job, handler):
+            return task
+        self._import_tasks()
+        if task := self._defined_task(job, handler):
+            return task
+        prefix = f"{self.options['NAME']}."
+        if (found := self.outbox.cluster.job(job)) is not None:
+            if task := self._defined_task(found.name, found.handler):
+                return task
+        if job.startswith(prefix) and (found is None or found.owner == self.options["NAME"]):
+            return _tasks.stand_in(job.removeprefix(prefix), self.alias)
+        raise TaskResultDoesNotExist(f"the job {job!r} does not belong to this backend")

@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
 from django.db import models
 
@@ -31,3 +32,8 @@ class DeduplicatedTask(models.Model):
     execution: models.CharField[str, str] = models.CharField(max_length=64, db_index=True)
     #: When a worker checks whether retention has deleted the execution, and if so deletes this row.
     next_check: models.DateTimeField[datetime, datetime] = models.DateTimeField(db_index=True)
+    # Release 0.5.0 writes rows without the following fields.
+    #: The task's own arguments, which may differ from those of the execution.
+    payload: models.BinaryField[Any, Any] = models.BinaryField(null=True)
+    #: Whether the execution never had this task's payload.
+    was_dropped: models.BooleanField[bool | None, bool | None] = models.BooleanField(null=True)

@@ -1,8 +1,10 @@
+import sys
 import threading
 from argparse import ArgumentParser
 from typing import Any
 
 from ...._worker import Worker
+from ... import _reload
 from ..._connections import manage_connections
 from ..._handler import worker_name
 from ...backend import CarillonBackend
@@ -24,6 +26,16 @@ class Command(BackendCommand):
             default=30,
             help="The seconds for which tasks may continue after a signal. Default: 30.",
         )
+        add("--reload", action="store_true", help="Restart when the code changes. For development.")
+        add(
+            "--burst", action="store_true", help="Exit when no task is ready or running. For tests."
+        )
+        add(
+            "--max-tasks",
+            type=int,
+            metavar="N",
+            help="Exit after N attempts, such as to free memory.",
+        )
 
     def run(self, backend: CarillonBackend, options: dict[str, Any]) -> None:
         outbox, jobs = backend.outbox, backend.jobs()
@@ -32,6 +44,12 @@ class Command(BackendCommand):
         for label in options["label"]:
             if "=" not in label:
                 raise ValueError(f"invalid label {label!r}: use KEY=VALUE")
+        if options["max_tasks"] is not None and options["max_tasks"] < 1:
+            raise ValueError(
+                f"invalid --max-tasks {options['max_tasks']}: use a number of at least 1"
+            )
+        if options["reload"] and not _reload.is_child():
+            sys.exit(_reload.supervise(self.stderr.write))
         worker = Worker(
             name=worker_name(),
             queues=options["queue"],
@@ -46,10 +64,15 @@ class Command(BackendCommand):
             self.stdout.write(f"Starting worker {worker_name()} for these jobs:{names}")
             self.stdout.flush()
         stop = threading.Event()
+        # Otherwise the worker could find nothing to do before the first of these tasks arrives.
+        while options["burst"] and outbox.send_due(stop):
+            pass
         relay = threading.Thread(None, outbox.relay, "carillon_outbox", [stop], daemon=True)
         relay.start()
         try:
-            worker.run(options["concurrency"])
+            worker.run(
+                options["concurrency"], burst=options["burst"], max_attempts=options["max_tasks"]
+            )
         finally:
             stop.set()
             # A database that hangs must not prevent the exit.
