@@ -118,5 +118,11 @@ export interface ContextMethods {
   hold(seconds: Duration, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
 }
 
-/** The return value is the execution's result and must be JSON serializable. Throwing fails the attempt. */
+/** The return value is the execution's result, as `JSON.stringify` writes it. Throwing fails the attempt. */
 export type Handler<Payload = any, Config = any> = (context: Context<Payload, Config>) => unknown;
+
+/** A handler gets a callback only if its second parameter is named `done`, `cb` or `callback`. */
+export type CallbackHandler<Payload = any, Config = any> = (
+  context: Context<Payload, Config>,
+  done: (error?: unknown, result?: unknown) => void,
+) => unknown;

@@ -1,8 +1,8 @@
 import type * as api from "./api";
 import type { Duration } from "./api";
-import type { Child, Context, Event, Handler } from "./context";
+import type { CallbackHandler, Child, Context, Event, Handler } from "./context";
 
-export type { api, Child, Context, Duration, Event, Handler };
+export type { api, CallbackHandler, Child, Context, Duration, Event, Handler };
 
 export interface ConnectionOptions {
   /** The nodes, as HOST:PORT. The default is `CARILLON_ENDPOINTS`. */
@@ -127,7 +127,7 @@ declare class Service<Input> {
 }
 
 export interface WorkerOptions<Jobs = Record<string, any>> extends ServiceOptions {
-  handlers?: { [J in keyof Jobs]?: Handler<Jobs[J]> };
+  handlers?: { [J in keyof Jobs]?: CallbackHandler<Jobs[J]> };
   /** The default consists of the host's name and the process ID. */
   name?: string;
   /** The default is all queues. */
@@ -135,7 +135,7 @@ export interface WorkerOptions<Jobs = Record<string, any>> extends ServiceOption
   labels?: Record<string, string>;
   /** The module that the handlers' jobs belong to, if any. */
   module?: string;
-  /** Whether what a handler prints goes to its attempt's log. The default is true. */
+  /** Whether what a handler prints also goes to its attempt's log. The default is true. */
   captureOutput?: boolean;
 }
 
@@ -149,9 +149,26 @@ export interface Failure {
   reason: string;
 }
 
+/** An attempt that has completed. The result is masked, and undefined if there is none. */
+export interface Completion {
+  execution: string;
+  job: string;
+  attempt: number;
+  result: any;
+}
+
+export interface RunOptions {
+  /** Resolve once the worker is idle and no execution is ready for it. */
+  burst?: boolean;
+  /** Start at most this many attempts, and resolve when they have ended. */
+  maxAttempts?: number;
+}
+
 export interface WorkerEvents {
   /** The worker has connected for the first time. */
   ready: () => void;
+  /** The cluster has confirmed a completion. If the connection breaks just then, the event is lost. */
+  completed: (completion: Completion) => void;
   /** A handler has thrown or timed out, or its result was rejected. */
   failed: (failure: Failure) => void;
 }
@@ -160,7 +177,9 @@ export interface WorkerEvents {
 export class Worker<Jobs = Record<string, any>> extends Service<Context> {
   // The index keeps TypeScript from inferring `Jobs` from the handlers.
   constructor(options?: WorkerOptions<[Jobs][Jobs extends unknown ? 0 : never]>);
-  handler<J extends Name<Jobs>>(name: J, handler: Handler<Jobs[J]>): this;
+  handler<J extends Name<Jobs>>(name: J, handler: CallbackHandler<Jobs[J]>): this;
+  /** Works until it is stopped, or until one of the options ends it. */
+  run(options?: RunOptions): Promise<void>;
   on<E extends keyof WorkerEvents>(event: E, listener: WorkerEvents[E]): this;
   once<E extends keyof WorkerEvents>(event: E, listener: WorkerEvents[E]): this;
   off<E extends keyof WorkerEvents>(event: E, listener: WorkerEvents[E]): this;

@@ -1,13 +1,15 @@
 "use strict";
 // A hook that returns without calling `next` has either skipped the handler, or handed `next` to something
 // that it did not await, such as a transaction. The worker cannot tell which, so it waits for a while.
+// The wait occupies a slot, because the cluster counts every lease. Once a hook is known to skip, the worker therefore
+// waits only while work that the hook has started is pending.
 const { now } = require("./time");
+const { Work } = require("./unawaited");
 
 const LATE_NEXT = "a hook called next() after its outcome was reported: await the call in the hook";
-/** The wait for `next` when a hook first seems to skip a handler. */
-const FIRST_WAIT_SECONDS = 2;
-/** The wait once a hook has called `next` after returning. */
-const LONG_WAIT_SECONDS = 60;
+const NO_NEXT = "a hook has returned undefined without calling next(): await the call, or return null to skip at once";
+const WARNING_SECONDS = 2;
+const MAX_WAIT_SECONDS = 60;
 
 /**
  * A function that was registered with `around`. It can replace the result or the error, but cannot drop either.
@@ -34,22 +36,25 @@ class Hook {
     /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
     let call;
     let onCall = () => {};
-    const replacement = await this.#function(input, () => {
+    const work = this.#hasSkipped && !this.#hasBeenLate ? new Work(false) : undefined;
+    const next = () => {
       onCall();
+      work?.close();
       call = inner();
       call.catch(() => {}); // A rejection that the hook does not await must not end the process.
       return call;
-    });
-    if (!call && (this.#hasBeenLate ? replacement !== null : replacement === undefined && !this.#hasSkipped)) {
-      const seconds = Math.min(this.#hasBeenLate ? LONG_WAIT_SECONDS : FIRST_WAIT_SECONDS, (deadline - now()) / 2);
-      await new Promise((resolve) => {
-        const timer = setTimeout(() => resolve((this.#hasSkipped = true)), Math.max(0, seconds * 1000));
-        onCall = () => {
-          this.#hasBeenLate = true;
-          resolve(clearTimeout(timer));
-        };
-      });
-      if (!call) signal.throwIfAborted();
+    };
+    let replacement;
+    try {
+      replacement = await (work ? work.run(() => this.#function(input, next)) : this.#function(input, next));
+      if (!call && (this.#hasBeenLate ? replacement !== null : replacement === undefined)) {
+        const seconds = Math.min(MAX_WAIT_SECONDS, (deadline - now()) / 2);
+        await this.#wait(seconds, signal, work, (listener) => (onCall = listener));
+        if (!call) signal.throwIfAborted();
+        this.#hasSkipped ||= !call;
+      }
+    } finally {
+      work?.close();
     }
     if (!call) {
       onCall = () => {
@@ -59,6 +64,29 @@ class Hook {
     }
     const result = await call;
     return replacement === undefined ? result : replacement;
+  }
+
+  /**
+   * Waits until `next` is called, the signal is aborted, the time is over, or the work has ended.
+   * @param {number} seconds @param {AbortSignal} signal @param {Work | undefined} work
+   * @param {(listener: () => void) => void} onNext
+   */
+  #wait(seconds, signal, work, onNext) {
+    return new Promise((resolve) => {
+      const timers = [setTimeout(end, signal.aborted ? 0 : Math.max(0, seconds * 1000))];
+      if (!this.#hasBeenLate) timers.push(setTimeout(() => this.warn(NO_NEXT), WARNING_SECONDS * 1000));
+      function end() {
+        signal.removeEventListener("abort", end);
+        resolve(timers.forEach(clearTimeout));
+      }
+      signal.addEventListener("abort", end);
+      // Closing the work ends this wait too.
+      if (work) setImmediate(() => work.finish(() => false).then(end));
+      onNext(() => {
+        this.#hasBeenLate = true;
+        end();
+      });
+    });
   }
 }
 

@@ -1,8 +1,11 @@
 "use strict";
 // JSON that keeps a value or throws, where the built-in functions would silently change it.
 const { randomUUID } = require("node:crypto");
-const { isDate } = require("node:util").types;
+const { isBoxedPrimitive, isDate, isMap, isNativeError, isPromise, isSet } = require("node:util").types;
 
+/** The cluster rejects JSON whose arrays and objects are nested more deeply. */
+const MAX_DEPTH = 64;
+const LONE_SURROGATE = /\p{Surrogate}/gu;
 const MAY_OVERFLOW = /\d{16}|\d[eE]\+?\d{3}/;
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
@@ -37,6 +40,85 @@ function stringify(value, what, isSorted = false) {
   }
 
   return write(value, "");
+}
+
+/**
+ * Like `JSON.stringify`, but names the first part that would be lost or distorted. The handler has done its work, so
+ * this throws only where `JSON.stringify` does.
+ * @param {unknown} value
+ * @param {(bytes: Uint8Array) => boolean} hasSecret Masking would not recognize bytes that are written as numbers.
+ * @returns {{ text?: string, loss?: string }}
+ */
+function stringifyResult(value, hasSecret) {
+  const ancestors = new Set();
+  const wellFormed = (/** @type {string} */ text) => JSON.stringify(text.replace(LONE_SURROGATE, "\ufffd"));
+  /** @type {string | undefined} */
+  let loss;
+
+  /** @param {any} given @param {string} key @param {string} path @returns {string | undefined} */
+  function write(given, key, path) {
+    let item = typeof given?.toJSON === "function" ? given.toJSON(key) : given;
+    if (isBoxedPrimitive(item)) item = /** @type {object} */ (item).valueOf();
+    if (item === undefined || typeof item === "function" || typeof item === "symbol") return undefined;
+    if (ancestors.has(given)) {
+      throw new TypeError(`the result is not JSON serializable: ${path} is a circular reference`);
+    }
+    let kind = item === null && isDate(given) ? "an invalid date" : lossyKind(item);
+    if (given instanceof Uint8Array && hasSecret(given)) kind = "binary data with a secret";
+    const isContainer = typeof item === "object" && item !== null;
+    if (isContainer && ancestors.size >= MAX_DEPTH) kind ||= `nested more than ${MAX_DEPTH} levels deep`;
+    if (kind) return void (loss ??= `${path || "it"} is ${kind}`);
+    if (!isContainer) return typeof item === "string" ? wellFormed(item) : scalar(item);
+    ancestors.add(given);
+    const member = (/** @type {string} */ name) => {
+      const text = write(item[name], name, `${path}/${name}`);
+      return text === undefined ? [] : `${wellFormed(name)}:${text}`;
+    };
+    const text = Array.isArray(item)
+      ? `[${Array.from(item, (one, index) => write(one, `${index}`, `${path}/${index}`) ?? "null")}]`
+      : `{${Object.keys(item).flatMap(member)}}`;
+    ancestors.delete(given);
+    return text;
+  }
+
+  const text = write(value, "", "");
+  return loss ? { loss } : { text };
+}
+
+/** Names the kind of a value whose content `JSON.stringify` would lose. @param {any} item */
+function lossyKind(item) {
+  if (typeof item === "number") return Number.isFinite(item) ? "" : String(item);
+  if (typeof item !== "object" || item === null || Array.isArray(item)) return "";
+  if (isPromise(item)) return "a promise: await it";
+  if (isNativeError(item) || item instanceof Error) return "an Error: throw it, or return its message";
+  if (!isMap(item) && !isSet(item) && Object.keys(item).length > 0) return "";
+  return unfitKind(item);
+}
+
+/** Returns the promises in a result that are not in `seen`. @param {unknown} value */
+function promisesIn(value, seen = new Set()) {
+  /** @type {Promise<unknown>[]} */
+  const promises = [];
+  /** @param {unknown} item @param {number} depth */
+  function visit(item, depth) {
+    if (typeof item !== "object" || item === null || ArrayBuffer.isView(item) || seen.has(item)) return;
+    seen.add(item);
+    if (isPromise(item)) promises.push(item);
+    else if (depth < MAX_DEPTH) for (const part of partsOf(item)) visit(part, depth + 1);
+  }
+  visit(value, 0);
+  return promises;
+}
+
+/** @param {any} item @returns {unknown[]} */
+function partsOf(item) {
+  try {
+    if (isMap(item) || isSet(item)) return [...item.values()];
+    // What a class hides behind its `toJSON` is not part of the result.
+    return typeof item.toJSON === "function" ? [] : Object.values(item);
+  } catch {
+    return []; // The encoder reports a getter that throws.
+  }
 }
 
 /** @param {unknown} item */
@@ -90,4 +172,4 @@ function contentOf(bytes, contentType, empty) {
   return bytes?.length ? parse(Buffer.from(bytes).toString()) : empty;
 }
 
-module.exports = { stringify, parse, contentOf };
+module.exports = { stringify, stringifyResult, promisesIn, parse, contentOf };

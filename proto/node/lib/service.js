@@ -1,12 +1,14 @@
 "use strict";
 /** @import { ServiceOptions, Duration } from ".." */
+/** @import { Call } from "./call" */
 const { EventEmitter } = require("node:events");
 const { isGeneratorFunction } = require("node:util").types;
 const threads = require("node:worker_threads");
+const { promisified, takesCallback } = require("./callback");
 const { Caller } = require("./cluster/caller");
 const { CarillonError } = require("./errors");
 const { Hook } = require("./hook");
-const { quoted } = require("./text");
+const { quoted, warner } = require("./text");
 const { now, toSeconds } = require("./time");
 
 const SIGNALS = ["SIGINT", "SIGTERM"];
@@ -32,18 +34,35 @@ class Service extends EventEmitter {
   /** @type {Promise<unknown> | undefined} */
   #ended;
   #settings;
+  #events;
 
-  /** @param {ServiceOptions} options */
-  constructor({ concurrency = 1, drainTime = 30, handleSignals = true, onWarning, ...connection }) {
+  /** @param {ServiceOptions} options @param {string[]} events The events that the service emits. */
+  constructor({ concurrency = 1, drainTime = 30, handleSignals = true, onWarning, ...connection }, events = []) {
     super();
     if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > 10_000) {
       throw new RangeError(`concurrency must be from 1 to 10000, not ${quoted(concurrency)}`);
     }
     drainTime = toSeconds(drainTime, "drainTime");
     this.#settings = { concurrency, drainTime, handleSignals, onWarning, connection };
+    this.#events = events;
   }
 
-  /** @param {string} name @param {(input: Input) => unknown} handler */
+  /**
+   * An unknown event causes only a warning, because a listener that never runs does no other harm.
+   * @param {string | symbol} name @param {(...values: any[]) => void} listener
+   */
+  on(name, listener) {
+    // `events.once` itself listens for errors, with the wrapper of `once`.
+    const isKnown = name === "error" ? "listener" in listener : /^(new|remove)Listener$/.test(String(name));
+    if (!isKnown && !this.#events.includes(String(name))) {
+      const others = this.#events.length > 0 ? `use one of ${this.#events.join(", ")}` : "use around() instead";
+      const advice = name === "error" ? "catch the error of run(), and pass onWarning for other problems" : others;
+      warner(this.#settings.onWarning)(`the event ${quoted(name)} is never emitted: ${advice}`);
+    }
+    return super.on(name, listener);
+  }
+
+  /** @param {string} name @param {(input: Input, done?: any) => unknown} handler */
   handler(name, handler) {
     if (!name || typeof name !== "string" || typeof handler !== "function") {
       throw new TypeError(`invalid handler ${quoted(name)}: pass a name and a function`);
@@ -51,7 +70,7 @@ class Service extends EventEmitter {
     if (isGeneratorFunction(handler)) throw new TypeError(`the handler '${name}' is a generator: remove its *`);
     if (this.#handlers.has(name)) throw new Error(`the handler '${name}' is already registered`);
     if (this.#thread) throw new Error(`register the handler '${name}' before you call run()`);
-    this.#handlers.set(name, handler);
+    this.#handlers.set(name, takesCallback(handler) ? promisified(handler) : handler);
     return this;
   }
 
@@ -82,12 +101,12 @@ class Service extends EventEmitter {
    * @protected
    * @template T
    * @param {string} key
-   * @param {(signal: AbortSignal) => Promise<T>} work
+   * @param {(controller: AbortController) => Promise<T>} work
    */
   abortable(key, work) {
     const controller = new AbortController();
     this.#running.set(key, controller);
-    return work(controller.signal).finally(() => this.#running.delete(key));
+    return work(controller).finally(() => this.#running.delete(key));
   }
 
   /** @param {string} key @param {string} why */
@@ -100,22 +119,18 @@ class Service extends EventEmitter {
    * @protected
    * @param {string} name
    * @param {Input} input
-   * @param {AbortSignal} signal
-   * @param {number} timeout The seconds after which the signal is aborted.
-   * @param {(result: unknown) => void} check Throws if the result does not count. The hooks then see the error.
+   * @param {Call} call
    */
-  invoke(name, input, signal, timeout, check) {
-    const deadline = now() + timeout;
+  invoke(name, input, call) {
     /** @param {number} depth @returns {Promise<unknown>} */
     const enter = async (depth) => {
-      if (depth < this.#hooks.length) return this.#hooks[depth].run(input, () => enter(depth + 1), signal, deadline);
+      const hook = this.#hooks[depth];
+      if (hook) return hook.run(input, () => enter(depth + 1), call.controller.signal, call.deadline);
       const handler = this.#handlers.get(name);
       if (!handler) throw new Error(`this worker has no handler '${name}'`);
-      const result = await handler(input);
-      check(result);
-      return result;
+      return call.handle(() => handler(input), handler.length > 1);
     };
-    return enter(0);
+    return call.run(() => enter(0));
   }
 
   /**
@@ -131,7 +146,8 @@ class Service extends EventEmitter {
     const { concurrency, drainTime, handleSignals, onWarning, connection } = this.#settings;
     const caller = (this.#caller = new Caller({ ...connection, onWarning }));
     for (const [name, { length }] of this.#handlers) {
-      if (length > 1) caller.warn(`the handler '${name}' gets only one argument, and no callback: return a promise`);
+      const advice = "return a promise, or name the second parameter 'done' and call it";
+      if (length > 1) caller.warn(`the handler '${name}' gets only one argument: ${advice}`);
     }
     const workerData = { ...data, connection, concurrency, drainTime, names: [...this.#handlers.keys()] };
     // The program's preloaded modules and loaders must not run a second time.

@@ -1,5 +1,5 @@
 // The package's internal types, most of which are the messages between its two threads.
-import type { Failure } from "..";
+import type { Completion, Failure } from "..";
 import type * as api from "../api";
 
 export interface Schema {
@@ -23,6 +23,14 @@ export interface RetryOptions {
   isRaw?: boolean;
 }
 
+export interface CallOptions {
+  /** The seconds after which the signal is aborted. */
+  timeout: number;
+  /** Throws if the handler's result does not count. The hooks then see the error. */
+  check(result: unknown): void;
+  warn(text: string): void;
+}
+
 export type Report = Pick<api.WorkRequestInput, "complete" | "fail">;
 
 export type Start = { kind: "start"; lease: api.Lease; session: string; claim: Int32Array };
@@ -31,13 +39,20 @@ export type ToHandler =
   | Start
   | { kind: "abort"; key: string; why: string }
   | { kind: "failed"; failure: Failure }
+  | { kind: "completed"; completion: Omit<Completion, "result">; result?: Uint8Array; contentType?: string }
   | { kind: "ready" };
 
 export type FromHandler = { token: string } & (
   | { kind: "log"; text: string; stream: api.LogLine_Stream }
   | { kind: "progress"; progress: api.ProgressReportInput }
   | { kind: "activity" }
-  | { kind: "end"; report: Report & { isWhole?: boolean } }
+  | {
+      kind: "end";
+      /** `isWhole` is set if the handler has done all its work, whether or not it was asked to stop. */
+      report: Report & { isWhole?: boolean };
+      /** Whether the program listens for the event `completed`. */
+      isWatched?: boolean;
+    }
 );
 
 export type Deliver = { key: string; consumer: string; count: number; event: api.Event };

@@ -21,14 +21,16 @@ async function work(t, handlers, options) {
 }
 
 test("a value arrives exactly, or its execution fails without a retry", async (t) => {
-  const worker = await work(t, { echo: ({ payload }) => payload, lossy: () => ({ a: new Map() }) }, { retries: 2 });
+  const circle = [];
+  circle.push(circle);
+  const worker = await work(t, { echo: ({ payload }) => payload, lossy: () => ({ a: circle }) }, { retries: 2 });
   for (const value of [{ id: 2n ** 64n + 1n, list: [1e21, -0, "🎉\0"] }, null, "", Buffer.from([255]), Buffer.of()]) {
     assert.deepEqual(await run("echo", value), value);
   }
   await assert.rejects(client.enqueue("echo", [NaN]), /the payload is not JSON serializable: \/0 is NaN/);
   const [[failure], error] = await Promise.all([once(worker, "failed"), run("lossy").catch((error) => error)]);
   assert(error instanceof ExecutionFailed);
-  assert.match(error.message, /\/a is of type Map/);
+  assert.match(error.message, /\/a\/0 is a circular reference/);
   assert.deepEqual([error.execution.attempts.length, failure.reason], [1, "HANDLER_OUTPUT"]);
 });
 
@@ -220,12 +222,6 @@ test("a runner acknowledges finished work, but neither an early return nor a gen
     await runner.handler(name, (delivery) => runner.stop(0) && handler(delivery)).run();
     assert.equal((await client.call("GetConsumer", { consumer: name })).acknowledged, acknowledged, name);
   }
-});
-
-test("a handler that expects a callback causes a warning", (t) => {
-  const warnings = [];
-  start(t, new Worker({ handlers: { old: (_, done) => done() }, onWarning: (text) => warnings.push(text) }));
-  assert.match(warnings.join(), /'old' gets only one argument/);
 });
 
 test("a handler that blocks the event loop loses neither its lease nor a delivery", async (t) => {

@@ -1,8 +1,9 @@
 "use strict";
+/* global Response */
 const assert = require("node:assert/strict");
 const { test } = require("node:test");
 const { frame, unframer } = require("../lib/cluster/framing");
-const { parse, stringify } = require("../lib/json");
+const { parse, stringify, stringifyResult } = require("../lib/json");
 const { decode } = require("../lib/protobuf/decode");
 const { encode } = require("../lib/protobuf/encode");
 
@@ -25,6 +26,25 @@ test("a value that JSON would change is rejected with its path", () => {
     assert.throws(() => stringify({ a: [value] }, "it"), /it is not JSON serializable: \/a\/0/);
   }
   assert.throws(() => parse("[1e999]"), /too large/);
+});
+
+test("a result is written as JSON.stringify writes it, unless that would lose a part of it", () => {
+  const write = (value) => stringifyResult(value, (bytes) => `${bytes}` === "secret");
+  const nested = (depth) => JSON.parse("[".repeat(depth) + "]".repeat(depth));
+  const silent = [undefined, () => 1, Symbol(), Object(1), Object("a"), Object(false), new Date(0), Array(2)];
+  const converted = [{ toJSON: (key) => key }, { toJSON() {} }, Buffer.from("a"), new Float32Array(1), nested(62)];
+  for (const part of [...silent, ...converted]) {
+    for (const value of [part, { a: [part], b: part }]) assert.deepEqual(write(value), { text: JSON.stringify(value) });
+  }
+  assert.equal(write({ "\ud83c": ["\udc80🎉", 2n ** 64n] }).text, '{"\ufffd":["\ufffd🎉",18446744073709551616]}');
+  const containers = [new Map([[1, 2]]), new Set([1]), new Response("a"), Buffer.from("secret"), nested(63)];
+  const others = [NaN, Object(-Infinity), /a/, Object.assign(new Error(), { code: 1 }), new Date(NaN)];
+  for (const value of [...containers, ...others, Promise.resolve(), new (class {})()]) {
+    assert.match(write({ a: [value] }).loss, /^\/a\/0[/0]* is /);
+  }
+  const circle = { lossy: NaN };
+  circle.self = circle;
+  assert.throws(() => write(circle), /\/self is a circular reference/);
 });
 
 test("a wrong option is rejected with advice", () => {

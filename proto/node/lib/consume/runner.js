@@ -3,6 +3,7 @@
 /** @import { Caller } from "../cluster/caller" */
 /** @import { Deliver } from "../types" */
 const { isGeneratorObject } = require("node:util").types;
+const { Call } = require("../call");
 const { take } = require("../claim");
 const { contentOf } = require("../json");
 const { Service, withSignal } = require("../service");
@@ -36,12 +37,14 @@ class ConsumerRunner extends Service {
 
   run() {
     return this.serve(require.resolve("./thread"), { maxTime: this.#maxTime }, (message, caller) => {
-      if (take(message.claim)) void this.abortable(message.key, (signal) => this.#process(message, caller, signal));
+      if (!take(message.claim)) return;
+      void this.abortable(message.key, (controller) => this.#process(message, caller, controller));
     });
   }
 
-  /** @param {Deliver} message @param {Caller} caller @param {AbortSignal} signal */
-  async #process({ key, consumer, count, event: raw }, caller, signal) {
+  /** @param {Deliver} message @param {Caller} caller @param {AbortController} controller */
+  async #process({ key, consumer, count, event: raw }, caller, controller) {
+    const { signal } = controller;
     const { name, id, offset, time = new Date(0), source, replayed, headers } = raw;
     let rejection;
     try {
@@ -49,10 +52,15 @@ class ConsumerRunner extends Service {
       const event = { name, id, offset, time, source, key: raw.key, count: 1, replayed, headers, payload };
       let canNoticeStop = false;
       const delivery = withSignal({ consumer, event, count }, signal, () => (canNoticeStop = true));
-      await this.invoke(consumer, delivery, signal, this.#maxTime, (result) => {
-        if (isGeneratorObject(result)) throw new TypeError("the handler returned a generator: use an async function");
-        if (canNoticeStop) signal.throwIfAborted();
+      const call = new Call(controller, {
+        timeout: this.#maxTime,
+        warn: (text) => caller.warn(`consumer ${consumer}, event ${id}: ${text}`),
+        check(result) {
+          if (isGeneratorObject(result)) throw new TypeError("the handler returned a generator: use an async function");
+          if (canNoticeStop && call.wasAborted) signal.throwIfAborted();
+        },
       });
+      await this.invoke(consumer, delivery, call);
     } catch (error) {
       const { message, details } = describe(error);
       rejection = { reason: sendable(message, 512) };

@@ -1,4 +1,5 @@
 "use strict";
+/** @import * as api from "../../api" */
 /** @import { CarillonError } from "../errors" */
 /** @import { FromHandler, Report, ToHandler } from "../types" */
 /** @import { Attempt } from "./attempt" */
@@ -38,6 +39,14 @@ class Attempts {
     return this.#busy.size + Math.max(0, this.#abandoned.size - MAX_ABANDONED);
   }
 
+  get isEmpty() {
+    return this.held.size + this.running.size === 0;
+  }
+
+  get heldLeases() {
+    return Array.from(this.held.values(), ({ id, end }) => ({ ...id, ended: Boolean(end) }));
+  }
+
   /** @param {Attempt} attempt */
   add(attempt) {
     this.held.set(attempt.id.token, attempt);
@@ -54,10 +63,13 @@ class Attempts {
     if (message.kind === "log") attempt.log.write(message.text, message.stream);
     if (message.kind === "progress") attempt.progress = message.progress;
     if (message.kind !== "end") return;
-    // A handler that could not notice an interruption has done all its work, which must not be repeated.
-    const { report } = message;
-    const stands = report.isWhole && report.complete && attempt.stop?.fail?.outcome === "INTERRUPTED";
-    this.#conclude(attempt, (stands ? undefined : attempt.stop) ?? attempt.log.failure ?? report, now);
+    // A handler that could not notice a timeout or an interruption has done all its work, which must not be repeated.
+    const { report, isWatched = false } = message;
+    const isInterrupted = attempt.stop?.fail?.outcome === "INTERRUPTED";
+    const counts = report.isWhole && (attempt.mayOverrun || (report.complete && isInterrupted));
+    const stop = counts ? undefined : attempt.stop;
+    [attempt.hasOwnEnd, attempt.isWatched] = [!stop, isWatched];
+    this.#conclude(attempt, stop ?? attempt.log.failure ?? report, now);
   }
 
   /**
@@ -71,17 +83,30 @@ class Attempts {
   }
 
   /**
-   * Asks the handler to stop. Only the first cause is reported.
+   * Asks the handler to stop. The first cause is reported, unless a later one ends an overrun.
    * @param {Attempt} attempt @param {Report} stop @param {number} now
    */
   interrupt(attempt, stop, now, grace = attempt.lease.killGrace ?? 0) {
-    attempt.abandonTime = Math.min(attempt.abandonTime, now + grace);
-    const why = stop.fail?.error || "cancelled";
-    if (!attempt.end && stop.fail?.outcome === "INTERRUPTED") this.handBack(attempt, why, now);
-    if (attempt.stop || attempt.end) return;
-    attempt.stop = stop;
-    this.post({ kind: "abort", key: attempt.id.token, why });
-    if (take(attempt.claim)) this.#conclude(attempt, stop, now);
+    const [why, outcome] = [stop.fail?.error || "cancelled", stop.fail?.outcome];
+    if (!attempt.end && outcome === "INTERRUPTED") this.handBack(attempt, why, now);
+    if (attempt.end) return void (attempt.hasLateTimeout ||= outcome === "TIMEOUT");
+    if (!attempt.stop) {
+      attempt.stop = stop;
+      this.post({ kind: "abort", key: attempt.id.token, why });
+      if (take(attempt.claim)) return this.#conclude(attempt, stop, now);
+    } else if (attempt.mayOverrun && (outcome === "CANCELLED" || outcome === "LOST")) attempt.stop = stop;
+    if (outcome === "TIMEOUT" && (attempt.mayOverrun || attempt.overrunTime < Infinity)) {
+      attempt.overrunTime = Math.min(attempt.overrunTime, now + grace);
+    } else attempt.abandonTime = Math.min(attempt.abandonTime, now + grace);
+  }
+
+  /** @param {api.WorkResponse_Cancel} cancel @param {number} now */
+  cancel({ token, reason, grace, void: isVoid }, now) {
+    const attempt = this.held.get(token);
+    if (!attempt) return;
+    if (isVoid) return this.drop(attempt, now);
+    const stop = reason === "timeout" ? attempt.timeoutReport : failure("CANCELLED", reason, "CANCELLED");
+    this.interrupt(attempt, stop, now, grace);
   }
 
   /** Drops an attempt whose lease is lost, without a report. @param {Attempt} attempt @param {number} now */
@@ -94,15 +119,23 @@ class Attempts {
     this.interrupt(attempt, failure("LOST", "the lease was lost"), now);
   }
 
-  /** @param {Attempt} attempt */
-  resend(attempt) {
+  /** @param {Attempt} attempt @param {number} now */
+  resend(attempt, now) {
     attempt.retryTime = Infinity;
-    if (attempt.change) this.outbox.add(attempt);
+    if (attempt.change && attempt.owesStopError(now)) {
+      this.#unanswered.delete(attempt.change.sequence);
+      [attempt.postponed, attempt.change, attempt.rejection] = [attempt.change, undefined, undefined];
+      this.#advance(attempt, now);
+    } else if (attempt.change) this.outbox.add(attempt);
   }
 
   /** @param {number} now @param {boolean} isLeaving Whether the worker's drain time is over. */
   tick(now, isLeaving) {
     for (const attempt of this.running.values()) {
+      if (attempt.beginOverrun(now)) {
+        const { execution, job, maxOverrun } = attempt.lease;
+        this.warn(`execution ${execution} (${job}): ${attempt.stopError}; waiting up to ${maxOverrun} s for it to end`);
+      }
       if (!attempt.stop || now < attempt.abandonTime) continue;
       this.#abandoned.add(attempt.id.token);
       this.warn(
@@ -113,8 +146,10 @@ class Attempts {
     }
     for (const attempt of this.held.values()) {
       if (this.#mustStopWaiting(attempt, now, isLeaving)) this.#settle(attempt, attempt.rejection, now);
-      else if (now >= attempt.retryTime) this.resend(attempt);
-      this.#advance(attempt);
+      else if (now >= attempt.retryTime || (attempt.retryTime < Infinity && attempt.owesStopError(now))) {
+        this.resend(attempt, now);
+      }
+      this.#advance(attempt, now);
     }
   }
 
@@ -122,13 +157,13 @@ class Attempts {
    * Whether a finished handler would run again if its rejected change waited any longer.
    * @param {Attempt} attempt @param {number} now @param {boolean} isLeaving
    */
-  #mustStopWaiting({ rejection, retryTime, end, change, lease, startTime }, now, isLeaving) {
+  #mustStopWaiting(attempt, now, isLeaving) {
+    const { rejection, retryTime, end, change } = attempt;
     if (!rejection || retryTime === Infinity || !end || change?.fail) return false;
     if (isLeaving) return true;
     if (change?.complete && this.machineVersion >= WAITING_REPORTS_VERSION) return false;
     // A failure that arrives after the timeout counts as a timeout, which is retried.
-    const timeout = lease.timeout || Infinity;
-    return now >= startTime + timeout - Math.min(timeout / 5, 5);
+    return attempt.isNearDeadline(now);
   }
 
   /** @param {number} sequence @param {CarillonError | undefined} error @param {number} now */
@@ -155,10 +190,15 @@ class Attempts {
    */
   #settle(attempt, error, now) {
     if (!attempt.change) return;
-    const { log, progress, sequence } = attempt.change;
+    const { log, progress, complete, sequence } = attempt.change;
     this.#unanswered.delete(sequence);
     [attempt.change, attempt.rejection, attempt.retryTime] = [undefined, undefined, Infinity];
     if (log) attempt.log.answered(log, !error);
+    if (complete && !error && attempt.isWatched) {
+      const { execution, job, attempt: number } = attempt.lease;
+      const { result, contentType } = /** @type {{ result?: Uint8Array, contentType?: string }} */ (complete);
+      this.post({ kind: "completed", completion: { execution, job, attempt: number }, result, contentType });
+    }
     if (attempt.end && !log && !progress) {
       const next = error && reduced(attempt.end, error);
       if (!next) return this.drop(attempt, now);
@@ -166,7 +206,7 @@ class Attempts {
       this.#announce(attempt, next);
     }
     // A partly filled chunk waits for the next tick.
-    if (attempt.end || attempt.log.backlog > 1) this.#advance(attempt);
+    if (attempt.end || attempt.log.backlog > 1) this.#advance(attempt, now);
   }
 
   /** @param {Attempt} attempt @param {Report} end @param {number} now */
@@ -176,7 +216,7 @@ class Attempts {
     attempt.log.close();
     this.running.delete(attempt.id.token);
     this.#announce(attempt, end);
-    if (this.held.has(attempt.id.token)) this.#advance(attempt);
+    if (this.held.has(attempt.id.token)) this.#advance(attempt, now);
     else this.#busy.delete(attempt);
   }
 
@@ -186,9 +226,9 @@ class Attempts {
     this.post({ kind: "failed", failure: { execution, job, attempt, outcome, error, reason } });
   }
 
-  /** @param {Attempt} attempt */
-  #advance(attempt) {
-    const change = !attempt.change && attempt.nextChange();
+  /** @param {Attempt} attempt @param {number} now */
+  #advance(attempt, now) {
+    const change = !attempt.change && attempt.nextChange(now);
     if (!change) return;
     if (change.complete || change.fail) this.#busy.delete(attempt);
     attempt.change = { ...change, sequence: ++this.sequence };

@@ -1,5 +1,5 @@
 "use strict";
-// Sends what a handler writes to process.stdout and process.stderr to its attempt's log.
+// Copies what a handler writes to process.stdout and process.stderr to its attempt's log.
 /** @import { Masker } from "../masking/masker" */
 /** @import { Output } from "./output" */
 const { AsyncLocalStorage } = require("node:async_hooks");
@@ -25,6 +25,9 @@ function capture(output, handler) {
 /** @param {NodeJS.WriteStream} stream @param {"STDOUT" | "STDERR"} name */
 function wrap(stream, name) {
   const write = stream.write.bind(stream);
+  // The log has the lines, so a closed pipe must not fail the attempt. `console.log` ignores that error too.
+  const echo = (/** @type {string} */ lines) =>
+    write(lines, (error) => error && stream.listenerCount("error") === 0 && stream.once("error", () => {}));
   stream.write = (/** @type {any} */ data, /** @type {any[]} */ ...rest) => {
     const output = current.getStore();
     if (!output && maskers.size === 0) return write(data, ...rest);
@@ -36,7 +39,7 @@ function wrap(stream, name) {
       if (masker.hasSecret(bytes)) bytes = Buffer.from(masker.secrets(`${bytes}`));
     }
     if (!output || output.isClosed) return write(bytes, done);
-    output.write(bytes, name);
+    output.write(bytes, name, echo);
     if (done) process.nextTick(done, null);
     return true;
   };

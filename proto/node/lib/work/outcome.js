@@ -2,9 +2,9 @@
 /** @import * as api from "../../api" */
 /** @import { Masker } from "../masking/masker" */
 /** @import { Report } from "../types" */
-const { isUint8Array } = require("node:util").types;
+const { isGeneratorObject, isUint8Array } = require("node:util").types;
 const { rejectUnknown } = require("../errors");
-const { stringify } = require("../json");
+const { stringify, stringifyResult } = require("../json");
 const { encode } = require("../protobuf/encode");
 const { describe, quoted, sendable } = require("../text");
 const { failure } = require("./reports");
@@ -53,15 +53,15 @@ class Outcome {
     this.next = { hold: { scope, name: sendable(this.masker.secrets(name), 4096), span } };
   }
 
-  /** @param {unknown} value @returns {Report} */
-  returned(value) {
+  /** @param {unknown} value @param {(text: string) => void} warn @returns {Report} */
+  returned(value, warn) {
     this.#hasEnded = true;
     // The handler has done its work, which a retry would repeat.
     const reject = (/** @type {string} */ error, reason = "RESULT_TOO_LARGE") =>
       failure("FAILED", this.masker.text(error), reason, { final: true });
     if (this.next.snooze || this.next.hold) return this.#snoozed();
     try {
-      const [result, contentType] = this.#content(value, "the result");
+      const [result, contentType] = this.#result(value, warn);
       const size = result?.length ?? 0;
       if (size > this.maxResultBytes) {
         return reject(`the result is ${size} bytes, which exceeds the limit of ${this.maxResultBytes} bytes`);
@@ -84,6 +84,15 @@ class Outcome {
 
   #snoozed() {
     return failure("SNOOZED", "the handler asked to be run again later", "SNOOZED", this.next);
+  }
+
+  /** @param {unknown} value @param {(text: string) => void} warn @returns {[Uint8Array | undefined, string]} */
+  #result(value, warn) {
+    if (value === undefined || isUint8Array(value)) return this.#content(value, "the result");
+    if (isGeneratorObject(value)) throw new TypeError("the handler returned a generator: use an async function");
+    const { text, loss } = stringifyResult(value, (bytes) => this.masker.hasSecret(bytes));
+    if (loss) warn(`the result is not stored, because ${loss}`);
+    return [text === undefined ? undefined : Buffer.from(this.masker.json(text)), ""];
   }
 
   /** @param {unknown} value @param {string} what @returns {[Uint8Array | undefined, string]} */

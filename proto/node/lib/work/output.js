@@ -13,6 +13,8 @@ class Stream {
   isSkipping = false;
   keys = new PrivateKeys();
   decoder = new StringDecoder();
+  /** @type {((lines: string) => void) | undefined} */
+  echo;
 }
 
 /** Masks what a handler prints, and passes it to the background thread. */
@@ -32,11 +34,13 @@ class Output {
   /**
    * Keeps text until its line is complete, because a secret may be written in pieces.
    * @param {string | Buffer} data @param {api.LogLine_Stream} name
+   * @param {(lines: string) => void} [echo] Also receives the complete lines, after they have been masked.
    */
-  write(data, name) {
+  write(data, name, echo) {
     if (this.isClosed) return;
     const stream = this.#streams.get(name) ?? new Stream();
     this.#streams.set(name, stream);
+    stream.echo = echo;
     let text = typeof data === "string" ? data : stream.decoder.write(data);
     if (stream.isSkipping) [stream.isSkipping, text] = [!text.includes("\n"), text.replace(/^[^\n]*\n?/, "")];
     const end = text.lastIndexOf("\n");
@@ -70,6 +74,7 @@ class Output {
     const text = this.masker.text(stream.unended + more, stream.keys, isCut);
     stream.unended = "";
     this.post({ kind: "log", token: this.token, stream: name, text });
+    stream.echo?.(`${text}\n`);
   }
 }
 

@@ -3,8 +3,9 @@
 /** @import { Attempts } from "./attempts" */
 const { CarillonError } = require("../errors");
 const { Attempt } = require("./attempt");
+const { Burst } = require("./burst");
 const { Renewals } = require("./renewals");
-const { failure } = require("./reports");
+const { failure, isTemporary } = require("./reports");
 
 const DRAINING = "interrupted because the worker is draining";
 const NOT_RENEWED = "interrupted because the worker could not renew its lease in time";
@@ -18,6 +19,7 @@ const ABOUT_A_MESSAGE = ["INVALID_ARGUMENT", "OUT_OF_RANGE", "UNIMPLEMENTED", "R
  * - Every heartbeat and `Hello` lists each lease up to `lastGrant` whose report has not been answered.
  * - A change is sent again on each new stream until it gets a response.
  * - Leases expire one time-to-live after the last message that the cluster has confirmed was *sent*.
+ * - A stop error makes the cluster wait for a timed-out handler, and precedes a report that may be late.
  */
 class Session {
   isOpen = false;
@@ -43,9 +45,13 @@ class Session {
   #sent = new Set();
   /** Changes up to this one are sent one at a time, to find the one that made the cluster close a stream. */
   #lastSuspect = 0;
+  #burst;
+  #remainingAttempts;
 
   /** @param {api.HelloInput & { capacity: number }} description @param {Attempts} attempts */
-  constructor(description, attempts) {
+  constructor(description, attempts, { burst = false, maxAttempts = Infinity } = {}) {
+    this.#burst = burst ? new Burst() : undefined;
+    this.#remainingAttempts = maxAttempts;
     this.description = description;
     this.attempts = attempts;
   }
@@ -53,7 +59,8 @@ class Session {
   /** @param {number} now */
   hello(now) {
     this.#helloTime = now;
-    return { hello: { ...this.description, session: this.#id, lastGrant: this.#lastGrant, held: this.#held() } };
+    const held = this.attempts.heldLeases;
+    return { hello: { ...this.description, session: this.#id, lastGrant: this.#lastGrant, held } };
   }
 
   goodbye() {
@@ -70,13 +77,15 @@ class Session {
       return { capabilities: { features: ["secrets", "masking"] } };
     }
     const takesWork = this.stopTime === Infinity && !this.#isBlocked;
-    const count = takesWork ? Math.max(0, this.description.capacity - this.attempts.usedSlots) : 0;
+    const free = Math.min(this.description.capacity - this.attempts.usedSlots, this.#remainingAttempts);
+    const count = takesWork ? Math.max(0, free) : 0;
     if (count !== this.#credit) return { lastGrant, credit: { count: (this.#credit = count) } };
     if (now >= this.#renewals.beatTime) {
       this.#renewals.beats.set(++this.#beatNumber, now);
       this.#renewals.beatTime = now + this.#ttl / 3;
-      return { sequence: this.#beatNumber, lastGrant, beat: { held: this.#held() } };
+      return { sequence: this.#beatNumber, lastGrant, beat: { held: this.attempts.heldLeases } };
     }
+    if (count > 0 && this.attempts.isEmpty) return this.#burst?.probe(this.#id, ++this.attempts.sequence, now);
     const [attempt] = this.attempts.outbox;
     const isProbing = this.#lastSuspect > 0 && [...this.#sent].some((one) => one <= this.#lastSuspect);
     if (!attempt || isProbing) return undefined;
@@ -88,12 +97,12 @@ class Session {
   /** Returns a renewal to send on another connection, once for each overdue heartbeat. @param {number} now */
   keepAlive(now) {
     if (!this.isOpen || !this.#renewals.takeKeepAlive(now)) return undefined;
-    return { session: this.#id, lastGrant: this.#lastGrant, held: this.#held() };
+    return { session: this.#id, lastGrant: this.#lastGrant, held: this.attempts.heldLeases };
   }
 
   /** @param {api.KeepAliveResponse} response @param {number} sent @param {number} now */
   keptAlive({ cancels }, sent, now) {
-    for (const cancel of cancels) this.#cancel(cancel, now);
+    for (const cancel of cancels) this.attempts.cancel(cancel, now);
     this.#renewals.keptAliveTime = Math.max(this.#renewals.keptAliveTime, sent);
     this.#leaseEnd = Math.max(this.#leaseEnd, sent + this.#ttl);
   }
@@ -107,11 +116,13 @@ class Session {
     if (beat?.machineVersion) this.attempts.machineVersion = beat.machineVersion;
     if (welcome) this.#welcome(welcome, now);
     if (lease) this.#lease(lease, now);
-    if (cancel) this.#cancel(cancel, now);
+    if (cancel) this.attempts.cancel(cancel, now);
     if (drain?.deadlineTime) this.#drainTime = now + drain.deadlineTime.getTime() / 1000 - wall;
     for (const { sequence, error } of results?.results ?? []) {
       this.#sent.delete(sequence);
-      this.attempts.answered(sequence, error && new CarillonError(error.code, error.message, error), now);
+      const rejection = error && new CarillonError(error.code, error.message, error);
+      if (sequence !== this.#burst?.sequence) this.attempts.answered(sequence, rejection, now);
+      else this.#burst.answered(rejection && isTemporary(rejection) ? rejection.retryAfter || 0.2 : 0, now);
     }
     for (const [number, time] of this.#renewals.beats) {
       if (!beat || number > beat.confirmedSequence) break;
@@ -171,26 +182,28 @@ class Session {
   /** @param {number} now @param {boolean} isBlocked Whether the handlers' event loop is blocked. */
   tick(now, isBlocked) {
     this.#isBlocked = isBlocked;
+    if (isBlocked) this.#burst &&= new Burst();
     for (const attempt of this.attempts.running.values()) {
       const patience = Math.min(MAX_START_SECONDS, (attempt.lease.timeout || Infinity) / 2);
       if (isBlocked && now >= attempt.startTime + patience) this.attempts.handBack(attempt, BLOCKED, now);
       const stop = this.#causeToStop(attempt, now);
       if (stop) this.attempts.interrupt(attempt, stop, now);
+      const isDrained = now >= Math.min(this.#drainTime, this.stopTime);
+      if (isDrained) this.attempts.interrupt(attempt, failure("INTERRUPTED", DRAINING, "DRAIN"), now);
     }
     if (now >= this.#drainTime) this.#drainTime = Infinity;
     this.attempts.tick(now, now >= this.stopTime);
+    // The last attempts get their full time, so the drain begins only when they have ended.
+    const isUsedUp = this.#remainingAttempts === 0 && this.attempts.isEmpty;
+    if (this.stopTime === Infinity && (isUsedUp || this.#burst?.isOver)) this.stop(0, now);
   }
 
   /** @param {Attempt} attempt @param {number} now */
   #causeToStop(attempt, now) {
+    // A timed-out handler is awaited through an outage, because its lease may turn out to be valid.
+    if (attempt.overrunTime < Infinity) return undefined;
     const isExpired = now >= this.#leaseEnd + (attempt.lease.withoutContact ?? 0);
-    if (isExpired) return failure("INTERRUPTED", NOT_RENEWED, "LEASE_LOST");
-    const isDrained = now >= Math.min(this.#drainTime, this.stopTime);
-    return attempt.exceededLimit(now) ?? (isDrained && failure("INTERRUPTED", DRAINING, "DRAIN"));
-  }
-
-  #held() {
-    return Array.from(this.attempts.held.values(), ({ id, end }) => ({ ...id, ended: Boolean(end) }));
+    return isExpired ? failure("INTERRUPTED", NOT_RENEWED, "LEASE_LOST") : attempt.exceededLimit(now);
   }
 
   /** @param {number} now */
@@ -208,9 +221,10 @@ class Session {
     [this.#id, this.#ttl, this.#leaseEnd] = [session, ttl, this.#helloTime + ttl];
     [this.isOpen, this.#missedWelcomes, this.#credit, this.#renewals] = [true, 0, 0, new Renewals(ttl, now)];
     if (!draining) this.#drainTime = Infinity;
+    this.#burst &&= new Burst();
     const tokens = new Set(stillHeld.map((one) => one.token));
     for (const [token, attempt] of this.attempts.held) {
-      if (tokens.has(token)) this.attempts.resend(attempt);
+      if (tokens.has(token)) this.attempts.resend(attempt, now);
       else this.attempts.drop(attempt, now);
     }
   }
@@ -221,18 +235,13 @@ class Session {
     [this.#lastGrant, this.#credit] = [lease.grant, Math.max(0, this.#credit - 1)];
     const attempt = new Attempt(lease, now);
     this.attempts.add(attempt);
-    if (this.stopTime < Infinity) this.attempts.handBack(attempt, DRAINING, now);
-    else if (now >= this.#leaseEnd) this.attempts.handBack(attempt, NOT_RENEWED, now);
-    else this.attempts.post({ kind: "start", lease, session: this.#id, claim: attempt.claim });
-  }
-
-  /** @param {api.WorkResponse_Cancel} cancel @param {number} now */
-  #cancel({ token, reason, grace, void: isVoid }, now) {
-    const attempt = this.attempts.held.get(token);
-    if (!attempt) return;
-    if (isVoid) return this.attempts.drop(attempt, now);
-    const stop = reason === "timeout" ? failure("TIMEOUT", "timed out") : failure("CANCELLED", reason, "CANCELLED");
-    this.attempts.interrupt(attempt, stop, now, grace);
+    this.#burst &&= new Burst();
+    const isDraining = this.stopTime < Infinity || this.#remainingAttempts === 0;
+    if (isDraining || now >= this.#leaseEnd) {
+      return this.attempts.handBack(attempt, isDraining ? DRAINING : NOT_RENEWED, now);
+    }
+    this.#remainingAttempts -= 1;
+    this.attempts.post({ kind: "start", lease, session: this.#id, claim: attempt.claim });
   }
 }
 

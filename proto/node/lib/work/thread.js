@@ -20,7 +20,8 @@ const link = new Link();
 const { caller, port } = link;
 const attempts = new Attempts((message) => port.postMessage(message), caller.warn);
 const handlers = workerData.names.map((/** @type {string} */ name) => ({ name, module: workerData.module }));
-const session = new Session({ ...workerData.hello, capacity: workerData.concurrency, handlers }, attempts);
+const description = { ...workerData.hello, capacity: workerData.concurrency, handlers };
+const session = new Session(description, attempts, workerData.limits);
 
 /** @type {Awaited<ReturnType<typeof caller.open>> | undefined} */
 let call;

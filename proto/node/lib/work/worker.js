@@ -1,13 +1,16 @@
 "use strict";
-/** @import { Context, WorkerOptions } from "../.." */
+/** @import { Context, RunOptions, WorkerOptions } from "../.." */
 /** @import { Caller } from "../cluster/caller" */
 /** @import { Start, ToHandler } from "../types" */
 const { hostname } = require("node:os");
 const { version } = require("../../package.json");
+const { Call } = require("../call");
 const { take } = require("../claim");
+const { rejectUnknown } = require("../errors");
+const { contentOf } = require("../json");
 const { Masker } = require("../masking/masker");
 const { Service, withSignal } = require("../service");
-const { describe } = require("../text");
+const { describe, quoted } = require("../text");
 const { capture } = require("./capture");
 const { makeContext } = require("./context");
 const { fetchSecrets, readInputs } = require("./inputs");
@@ -22,7 +25,7 @@ class Worker extends Service {
 
   /** @param {WorkerOptions} options */
   constructor({ handlers = {}, name, queues, labels, module, captureOutput = true, ...options } = {}) {
-    super({ ...options, concurrency: options.concurrency ?? 4 });
+    super({ ...options, concurrency: options.concurrency ?? 4 }, ["ready", "completed", "failed"]);
     const host = hostname();
     name ??= `${host}-${process.pid}`;
     const hello = { name, version, host, process: process.pid, queues, labels: { host, ...labels } };
@@ -31,28 +34,44 @@ class Worker extends Service {
     for (const [key, handler] of Object.entries(handlers)) this.handler(key, /** @type {any} */ (handler));
   }
 
-  async run() {
-    await this.serve(require.resolve("./thread"), this.#description, (/** @type {ToHandler} */ message, caller) => {
+  /** @param {RunOptions} options */
+  async run(options = {}) {
+    // Earlier programs may pass any value, as in `promise.then(run)`.
+    const { burst = false, maxAttempts = Infinity, ...rest } = options?.constructor === Object ? options : {};
+    rejectUnknown(rest);
+    if (!(maxAttempts >= 1 && (Number.isInteger(maxAttempts) || maxAttempts === Infinity))) {
+      throw new RangeError(`maxAttempts must be 1 or more, not ${quoted(maxAttempts)}`);
+    }
+    const data = { ...this.#description, limits: { burst, maxAttempts } };
+    await this.serve(require.resolve("./thread"), data, (/** @type {ToHandler} */ message, caller) => {
       if (message.kind === "start") void this.#start(message, caller);
       if (message.kind === "failed") this.emit("failed", message.failure);
       if (message.kind === "ready") this.emit("ready");
+      if (message.kind !== "completed") return;
+      try {
+        this.emit("completed", { ...message.completion, result: contentOf(message.result, message.contentType) });
+      } catch (error) {
+        // The listener may have been written for another library's arguments, and never have run before.
+        caller.warn(`a listener of the event 'completed' has failed: ${describe(error).message}`);
+      }
     });
   }
 
   /** @param {Start} start @param {Caller} caller */
   async #start(start, caller) {
     const { token } = start.lease;
-    const report = await this.abortable(token, (signal) => this.#perform(start, caller, signal)).catch((error) =>
-      failure("FAILED", `cannot start the handler: ${describe(error).message}`, "NOT_STARTED"),
+    const report = await this.abortable(token, (controller) => this.#perform(start, caller, controller)).catch(
+      (error) => failure("FAILED", `cannot start the handler: ${describe(error).message}`, "NOT_STARTED"),
     );
-    if (report) this.post({ kind: "end", token, report });
+    if (report) this.post({ kind: "end", token, report, isWatched: this.listenerCount("completed") > 0 });
   }
 
   /**
    * Returns the attempt's report, or nothing if the lease was handed back before the handler could start.
-   * @param {Start} start @param {Caller} caller @param {AbortSignal} signal
+   * @param {Start} start @param {Caller} caller @param {AbortController} controller
    */
-  async #perform(start, caller, signal) {
+  async #perform(start, caller, controller) {
+    const { signal } = controller;
     const { lease, claim } = start;
     const secrets = await fetchSecrets(start, caller, signal);
     const inputs = await readInputs(start, caller, signal);
@@ -60,24 +79,36 @@ class Worker extends Service {
     const output = new Output(lease, masker, (message) => this.post(message));
     const outcome = new Outcome(masker, lease.maxResultBytes);
     const host = lease.host || this.#description.hello.labels.host;
-    // A hook may be a transaction, which rolls back after an interruption.
-    let canNoticeStop = this.hasHooks;
+    // A hook may be a transaction, which rolls back unless the handler returns before it is asked to stop.
+    let mayRollBack = this.hasHooks;
+    let hasReadSignal = false;
     const members = { ...inputs, ...makeContext(secrets, output, outcome), host };
-    const context = withSignal(members, signal, () => (canNoticeStop = true));
+    const context = withSignal(members, signal, () => (hasReadSignal = true));
     if (!take(claim)) return undefined;
+    const warn = (/** @type {string} */ text) => {
+      if (output.isClosed) caller.warn(`execution ${lease.execution} (${lease.job}): ${masker.text(text)}`);
+      else output.write(`warning: ${text}\n`, "STDERR");
+    };
+    const call = new Call(controller, {
+      timeout: Math.min(lease.timeout || Infinity, lease.progressTimeout || Infinity),
+      warn,
+      check: () => {
+        mayRollBack = this.hasHooks && call.wasAborted;
+        if (mayRollBack) signal.throwIfAborted();
+      },
+    });
+    let report;
     try {
-      const check = () => this.hasHooks && signal.throwIfAborted();
-      const timeout = Math.min(lease.timeout || Infinity, lease.progressTimeout || Infinity);
-      const invoke = () => this.invoke(lease.handler, context, signal, timeout, check);
-      const report = outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()));
-      return { ...report, isWhole: !canNoticeStop };
+      const invoke = () => this.invoke(lease.handler, context, call);
+      report = outcome.returned(await (this.#capturesOutput ? capture(output, invoke) : invoke()), warn);
     } catch (error) {
       const { message, details } = describe(error);
       output.write(`${details}\n`, "STDERR");
-      return outcome.threw(message);
-    } finally {
-      output.close(signal.aborted);
+      report = outcome.threw(message);
     }
+    output.close(signal.aborted);
+    const wasAborted = this.hasHooks ? signal.aborted : call.wasAborted;
+    return { ...report, isWhole: !(wasAborted && (hasReadSignal || mayRollBack)) };
   }
 }
 
