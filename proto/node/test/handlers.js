@@ -38,14 +38,14 @@ async function burst(handlers, options, prepare = () => {}) {
 const OVERRUN = { concurrency: 1, retry: { retries: 1, delay: 0.01 }, timeouts: { attempt: 1, killGrace: 0.2 } };
 
 test("no kind of handler overlaps its retry", async () => {
-  const marks = { plain: [], failing: [], aware: [] };
+  const marks = { plain: [], failing: [], noticing: [] };
   async function work({ job, attempt }) {
     marks[job].push("start");
     await sleep(attempt === 1 ? 2000 : 0);
     marks[job].push("end");
   }
   const failing = (context) => work(context).then(() => assert(context.attempt > 1));
-  const handlers = { plain: work, failing, aware: (context) => context.signal && work(context) };
+  const handlers = { plain: work, failing, noticing: (context) => context.signal && work(context) };
   const ids = await enqueue(Object.keys(handlers), { ...OVERRUN, retries: undefined });
   const running = new Worker({ handlers, onWarning() {} }).run({ maxAttempts: 5 });
   const ends = await Promise.all(Object.values(ids).map(ended));
