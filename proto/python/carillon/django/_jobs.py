@@ -10,12 +10,14 @@ from django.tasks import DEFAULT_TASK_QUEUE_NAME, Task
 from django.tasks.exceptions import InvalidTask
 
 from .. import api
-from .._declared import _GROUPS
 from .._jobs import Declaration, definition
 from .._messages import ALIASES
 from .._values import decode, encode
 from . import _keys, _tasks
 from . import _results as results
+
+#: The options whose members are independent, so that a task can override some of the defaults.
+_GROUPS = "retry", "timeouts", "concurrency", "resources", "logs", "retention", "notify", "labels"
 
 
 def options_of(task: Task[..., Any], backend: Mapping[str, Any]) -> dict[str, Any]:
