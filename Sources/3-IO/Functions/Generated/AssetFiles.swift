@@ -2382,7 +2382,6 @@ const here = path.dirname(fileURLToPath(import.meta.url));
 // The directories to clear between attempts, if the process is reused.
 const reusedDirectories = JSON.parse(process.env.CARILLON_REUSE ?? "null");
 const exit = process.exit.bind(process);
-const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
 let isOver = false;
 let maxUnawaitedSeconds;
 let cancellation = new AbortController();
@@ -2532,13 +2531,12 @@ async function call(handler, context) {
   process.exitCode = undefined; // Only a code that this call sets can fail it.
   try {
     value = await (takesCallback(handler) ? callWithCallback(invoke) : invoke());
-    await nextTurn();
     // The wait must not turn a finished attempt into a timeout.
     const remaining = ((context.deadline ?? Infinity) - Date.now()) / 1000 - 1;
     if (work.seconds) hasEnded = await work.finish(Math.min(work.seconds, remaining), cancellation.signal);
   } finally {
     // An unhandled rejection is detected only after the current turn of the event loop.
-    await nextTurn();
+    await new Promise((resolve) => setImmediate(resolve));
     hasEnded = hasEnded && (await finishWrites());
   }
   // An interrupted function has no valid result, whoever sent the signal.
@@ -2759,7 +2757,7 @@ import diagnostics from "node:diagnostics_channel";
 import { promiseHooks } from "node:v8";
 
 const FILE_OPERATION = /^(FSReq|CloseReq)/;
-const OPERATION = /^(FSReq|CloseReq|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
+const OPERATION = /^(FSReq|CloseReq|Immediate|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
 /** A longer timer that no promise waits for is probably a timeout that was never cleared. */
 const MAX_TIMER_MS = 2000;
 
@@ -2880,6 +2878,7 @@ export class Work {
 
   /** Waits until the work has ended, and returns false if it does not end within `seconds`. */
   async finish(seconds, signal) {
+    await new Promise((resolve) => setImmediate(resolve));
     this.#hasReturned = true;
     const end = performance.now() + seconds * 1000;
     // One operation often starts the next in a later turn of the event loop.
