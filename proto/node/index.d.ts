@@ -1,8 +1,10 @@
 import type * as api from "./api";
 import type { Duration } from "./api";
 import type { Child, Context, Event, Handler } from "./context";
+import type { Jobs as JobSet } from "./jobs";
 
 export type { api, Child, Context, Duration, Event, Handler };
+export { Jobs, type DeclaredJobOptions, type ScheduleOptions } from "./jobs";
 
 export interface ConnectionOptions {
   /** The nodes, as HOST:PORT. The default is `CARILLON_ENDPOINTS`. */
@@ -46,7 +48,16 @@ type DefinitionOptions = Omit<CallOptions, "idempotencyKey" | "idempotencyTTL">;
 export type EnqueueOptions = Omit<api.EnqueueRequestInput, "job" | "payload"> & CallOptions;
 export type EventOptions = Omit<api.EventDraftInput, "name" | "payload"> & CallOptions;
 export type JobOptions = Omit<api.JobInput, "name"> & DefinitionOptions;
-export type ConsumerOptions = Omit<api.ConsumerInput, "name"> & DefinitionOptions;
+export type ConsumerOptions = Omit<api.ConsumerInput, "name"> & DefinitionOptions & { replace?: boolean };
+
+export interface ApplyJobsOptions extends DefinitionOptions {
+  /** Whether to delete the owner's jobs that have left the code. The default is true. */
+  prune?: boolean;
+  /** Only reports what would change. */
+  dryRun?: boolean;
+  /** Deletes a job even if it has waiting executions, which edition 2027 otherwise refuses. */
+  orphan?: boolean;
+}
 
 export interface WaitOptions {
   /** After this time, the call throws a `CarillonError` with the reason `WAIT_TIMEOUT`. */
@@ -91,9 +102,11 @@ export class Client<Jobs = Record<string, any>> {
   publish(name: string, payload?: unknown, options?: EventOptions): Promise<string>;
   /** Creates or updates the job, and keeps what an operator has added. The handler defaults to the name. */
   applyJob(name: Name<Jobs>, options?: JobOptions & { replace?: boolean }): Promise<api.Job>;
+  /** Applies all declared jobs and schedules or none, keeps what operators have added, and reports each change. */
+  applyJobs(jobs: JobSet<any>, options?: ApplyJobsOptions): Promise<api.ApplyJobsResponse_Item[]>;
   /** Like `applyJob`, but leaves an existing job as it is. */
   ensureJob(name: Name<Jobs>, options?: JobOptions): Promise<api.Job>;
-  /** Creates the consumer of these event patterns, or replaces its definition. It keeps its position. */
+  /** Creates or updates the consumer of these event patterns. Its position and an operator's settings stay. */
   applyConsumer(name: string, events: string | readonly string[], options?: ConsumerOptions): Promise<api.Consumer>;
   /** Calls any unary method of the API, as in `call("GetJob", { job: "backup" })`. */
   call<M extends keyof api.Methods>(
@@ -160,6 +173,8 @@ export interface WorkerEvents {
 export class Worker<Jobs = Record<string, any>> extends Service<Context> {
   // The index keeps TypeScript from inferring `Jobs` from the handlers.
   constructor(options?: WorkerOptions<[Jobs][Jobs extends unknown ? 0 : never]>);
+  /** Registers the handlers of all jobs that have been declared so far. */
+  include(jobs: JobSet<any>): this;
   handler<J extends Name<Jobs>>(name: J, handler: Handler<Jobs[J]>): this;
   on<E extends keyof WorkerEvents>(event: E, listener: WorkerEvents[E]): this;
   once<E extends keyof WorkerEvents>(event: E, listener: WorkerEvents[E]): this;

@@ -3,6 +3,7 @@
 const { Client } = require("./lib/client");
 const { ConsumerRunner, Reject } = require("./lib/consume/runner");
 const { CarillonError, ExecutionFailed } = require("./lib/errors");
+const { Jobs } = require("./lib/jobs");
 const { Worker } = require("./lib/work/worker");
 
-module.exports = { Client, Worker, ConsumerRunner, Reject, CarillonError, ExecutionFailed };
+module.exports = { Client, Jobs, Worker, ConsumerRunner, Reject, CarillonError, ExecutionFailed };

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterator
 
+import ranges
 import short_forms
 from model import Enum, Field, File, Message
 
@@ -91,6 +92,10 @@ class API:
 
     def schema(self) -> Iterator[str]:
         tables: dict[str, dict] = {"aliases": ALIASES, "mainFields": MAIN_FIELDS}
+        tables["ranges"] = {
+            message: {camel_case(path): limits for path, limits in fields.items()}
+            for message, fields in ranges.RANGES.items()
+        }
         tables["messages"] = {
             name: [
                 [key, field.number, self.kind(field), self.label(field)]

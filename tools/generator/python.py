@@ -9,6 +9,7 @@ import keyword
 import pprint
 import textwrap
 
+import ranges
 import short_forms
 from model import BOOL, BYTES, ENUM, MESSAGE, STRING
 from wire import LENGTH, encoded, every, parse
@@ -227,10 +228,13 @@ def keywords(files):
 
 def tables():
     yield HEAD[0]
-    yield '"""The short keys of messages, and the fields that a single value stands for."""'
-    for name in "ALIASES", "MAIN_FIELDS":
-        table = pprint.pformat(getattr(short_forms, name), width=100, sort_dicts=False)
-        yield f"{name} = (\n{table}\n)"
+    yield '"""The short forms of options, and the ranges that the fake client enforces."""'
+    for name, table in {
+        "ALIASES": short_forms.ALIASES,
+        "MAIN_FIELDS": short_forms.MAIN_FIELDS,
+        "RANGES": ranges.RANGES,
+    }.items():
+        yield f"{name} = (\n{pprint.pformat(table, width=100, sort_dicts=False)}\n)"
 
 
 def outputs(files):
@@ -239,5 +243,5 @@ def outputs(files):
         "proto/python/carillon/api/__init__.py": "\n".join(module(files)) + "\n",
         "proto/python/carillon/api/__init__.pyi": "\n".join(stubs(files)) + "\n",
         "proto/python/carillon/api/fields.pyi": "\n".join(keywords(files)) + "\n",
-        "proto/python/carillon/api/short_forms.py": "\n".join(tables()) + "\n",
+        "proto/python/carillon/api/tables.py": "\n".join(tables()) + "\n",
     }

@@ -74,6 +74,15 @@ class Package(Case):
                 output = run("timeout", "-sKILL", 120, "node", file, env=env)
                 self.assertRegex(output, r"pass [1-9]")
 
+    def test_the_guides_jobs_can_be_tested_applied_and_run(self):
+        self.check(self.node("reports.test.mjs"), 0, "pass 1")
+        self.check(self.node("reports.mjs", "apply"))
+        worker = self.node("reports.mjs", "work")
+        execution = self.client.enqueue("usage-report", {"days": 2})
+        self.assertEqual(self.client.result(execution, 60), "the last 2 days")
+        worker.terminate()
+        self.check(worker)
+
     def test_the_installed_types_need_no_other_package(self):
         options = "--strict", "--noEmit", "--module", "node16", "--skipDefaultLibCheck"
         run(*TSC, *options, "typed.mts", cwd=self.project)

@@ -15,6 +15,13 @@ const schema = {
     Deduplication: "conflict",
     EventFilter: "predicate",
   },
+  ranges: {
+    Job: {"priority":[1,9],"labels":[0,64],"retry.retries":[0,1000],"retry.delay":[0,2592000],"retry.maxDelay":[0,2592000],"retry.jitterPercent":[0,100],"retry.multiplierPermille":[1000,100000],"retry.lostLimit":[1,100],"timeouts.attempt":[0,2592000],"timeouts.total":[0,31622400],"timeouts.progress":[0,2592000],"timeouts.startWithin":[0,31622400],"timeouts.finishWithin":[0,31622400],"timeouts.killGrace":[0,3600],"timeouts.withoutContact":[0,2592000],"timeouts.maxOverrun":[0,2592000],"deduplication.window":[0,2678400],"deduplication.keyPointer":[0,256],"fairnessWeight":[1,1000],"description":[0,4096],"concurrency.limitPerKey":[0,1000000],"rate.permits":[1,1000000],"rate.burst":[0,1000000],"rate.period":[0,2678400],"notify.afterFailures":[1,10000],"notify.longerThan":[0,34560000],"notify.startWithin":[0,34560000],"notify.successWithin":[0,34560000],"logs.limitBytes":[1024,1073741824]},
+    EnqueueRequest: {"priority":[1,9],"labels":[0,64],"retry.retries":[0,1000],"retry.delay":[0,2592000],"retry.maxDelay":[0,2592000],"retry.jitterPercent":[0,100],"retry.multiplierPermille":[1000,100000],"retry.lostLimit":[1,100],"timeouts.attempt":[0,2592000],"timeouts.total":[0,31622400],"timeouts.progress":[0,2592000],"timeouts.startWithin":[0,31622400],"timeouts.finishWithin":[0,31622400],"timeouts.killGrace":[0,3600],"timeouts.withoutContact":[0,2592000],"timeouts.maxOverrun":[0,2592000],"deduplication.window":[0,2678400],"deduplication.keyPointer":[0,256],"fairnessWeight":[1,1000],"delay":[0,316224000],"dedupKey":[0,256],"concurrencyKey":[0,256],"fairnessKey":[0,256]},
+    Schedule: {"priority":[1,9],"labels":[0,64],"jitter":[0,86400],"spread":[0,86400],"lateness":[0,86400],"catchUpWindow":[0,31622400]},
+    Consumer: {"labels":[0,64],"maxInFlight":[0,10000],"maxDeliveries":[0,1000000],"acknowledgeTimeout":[0,86400],"laggingAfter":[0,31622400],"backoff.delay":[0,86400],"backoff.maxDelay":[0,86400],"backoff.jitterPercent":[0,100]},
+    EventDraft: {"key":[0,256]},
+  },
   messages: {
     Access: [],
     Duration: [["seconds",1,"int64",""],["nanos",2,"int32",""]],

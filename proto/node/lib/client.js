@@ -4,7 +4,7 @@
 const { randomUUID } = require("node:crypto");
 const { methods } = require("../api/schema");
 const { Caller } = require("./cluster/caller");
-const { merged, takeRecord } = require("./declared");
+const definitions = require("./definitions");
 const { CarillonError, ExecutionFailed, rejectUnknown } = require("./errors");
 const { quoted } = require("./text");
 const { milliseconds, sleep, toSeconds } = require("./time");
@@ -35,10 +35,13 @@ class Client {
   /** @type {Set<Promise<unknown>>} */
   #writes = new Set();
 
-  /** @param {types.ClientOptions} options */
-  constructor({ callTimeout = 30, ...connection } = {}) {
+  /**
+   * @param {types.ClientOptions} options
+   * @param {Pick<Caller, "call" | "warn" | "close">} [fake] Answers the calls of the fake client.
+   */
+  constructor({ callTimeout = 30, ...connection } = {}, fake = undefined) {
     this.#timeout = toSeconds(callTimeout, "callTimeout");
-    this.#caller = new Caller(connection);
+    this.#caller = fake ?? new Caller(connection);
   }
 
   /**
@@ -153,45 +156,40 @@ class Client {
   }
 
   /** @type {types.Client["applyJob"]} */
-  async applyJob(name, { replace, ...options } = {}) {
+  async applyJob(name, options = {}) {
     const { fields, call } = split(options);
-    let found = await this.call("GetJob", { job: name }, call).catch(ignore("NOT_FOUND"));
-    let version = found?.version;
-    // ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
-    for (let isRepair = false; ; isRepair = true) {
-      const jobs = [merged(jobOf(name, fields), found, replace)];
-      const [item] = (await this.call("ApplyJobs", { jobs }, call)).items;
-      const job = /** @type {api.Job} */ (item.after);
-      job.warnings.forEach(this.#caller.warn);
-      takeRecord(job);
-      if (replace || item.change !== "UPDATED" || item.before?.version === version) return job;
-      [found, version] = [item.before, job.version];
-      if (isRepair) {
-        const advice = `compare its versions ${found?.version} and ${version}`;
-        this.#caller.warn(`job '${name}' was edited while it was being applied, and the edit may be lost: ${advice}`);
-        return job;
-      }
-    }
+    return definitions.applyJob(this.#cluster(call), name, fields);
+  }
+
+  /** @type {types.Client["applyJobs"]} */
+  async applyJobs(jobs, { prune, dryRun, orphan, ...options } = {}) {
+    const { fields, call } = split(options);
+    rejectUnknown(fields);
+    return definitions.applyJobs(this.#cluster(call), jobs, { prune, dryRun, orphan });
   }
 
   /** @type {types.Client["ensureJob"]} */
   async ensureJob(name, options = {}) {
     const { fields, call } = split(options);
-    const wanted = merged(jobOf(name, fields), undefined);
-    const created = await this.call("CreateJob", { job: wanted }, call).catch(ignore("ALREADY_EXISTS"));
-    const job = created ?? (await this.call("GetJob", { job: name }, call));
-    takeRecord(job);
-    return job;
+    return definitions.ensureJob(this.#cluster(call), name, fields);
   }
 
   /** @type {types.Client["applyConsumer"]} */
   async applyConsumer(name, events, options = {}) {
     const { fields, call } = split(options);
-    const filter = typeof fields.filter === "string" ? { predicate: fields.filter } : fields.filter;
-    const consumer = { ...fields, name, filter: { ...filter, names: [events].flat() } };
-    const created = await this.call("CreateConsumer", { consumer }, call).catch(ignore("ALREADY_EXISTS"));
-    const update = { ...consumer, startOffset: undefined, startTime: undefined };
-    return created ?? this.call("UpdateConsumer", { consumer: update }, call);
+    return definitions.applyConsumer(this.#cluster(call), name, events, fields);
+  }
+
+  /** @param {types.CallOptions} options @returns {import("./definitions").Cluster} */
+  #cluster(options) {
+    const { callTimeout = this.#timeout, traceparent, signal } = options;
+    const timeout = toSeconds(callTimeout, "callTimeout");
+    const metadata = traceparent ? { traceparent } : undefined;
+    return {
+      call: (method, request) => this.call(method, request, options),
+      read: (method, request) => this.#caller.call(method, request, { timeout, metadata, signal, isRaw: "exact" }),
+      warn: (text) => this.#caller.warn(text),
+    };
   }
 
   async close() {
@@ -199,13 +197,5 @@ class Client {
     this.#caller.close();
   }
 }
-
-/** @param {string} name @param {api.JobInput} fields */
-const jobOf = (name, fields) => ({ handler: fields.command || fields.steps ? "" : name, ...fields, name });
-
-/** @param {string} code @returns {(error: CarillonError) => undefined} */
-const ignore = (code) => (error) => {
-  if (error.code !== code) throw error;
-};
 
 module.exports = { Client };

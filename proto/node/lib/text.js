@@ -26,6 +26,9 @@ function describe(error) {
 /** Quotes a value for an error message. @param {unknown} value */
 const quoted = (value) => inspect(value, { depth: 0, breakLength: Infinity });
 
+/** @param {string} name */
+const snakeCase = (name) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
+
 /** Returns a function that logs the same warning at most once a minute. @param {(text: string) => void} log */
 function warner(log = (text) => console.warn(`carillon: ${text}`)) {
   const recent = new Set();
@@ -37,4 +40,4 @@ function warner(log = (text) => console.warn(`carillon: ${text}`)) {
   };
 }
 
-module.exports = { sendable, describe, quoted, warner };
+module.exports = { sendable, describe, quoted, snakeCase, warner };

@@ -5,6 +5,7 @@ import type * as api from "../api";
 export interface Schema {
   aliases: Record<string, Record<string, string>>;
   mainFields: Record<string, string>;
+  ranges: Record<string, Record<string, [min: number, max: number]>>;
   messages: Record<string, [name: string, number: number, kind: string, label: string][]>;
   enums: Record<string, Record<string, number>>;
   methods: Record<string, { path: string; request: string; response: string; isRead: boolean; isStream: boolean }>;
@@ -20,7 +21,7 @@ export interface RetryOptions {
   isSorted?: boolean;
   /** Whether a write may go without its idempotency key if the cluster's table of keys is full. */
   mayOmitKey?: boolean;
-  isRaw?: boolean;
+  isRaw?: boolean | "exact";
 }
 
 export type Report = Pick<api.WorkRequestInput, "complete" | "fail">;

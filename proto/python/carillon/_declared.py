@@ -1,4 +1,4 @@
-"""Merges what code declares about a job or a schedule with what operators have set in the cluster.
+"""Merges what code declares about a job, a schedule or a consumer with what operators have set in the cluster.
 
 A label lists the fields that the code set. The next apply can therefore tell an option that has left
 the code, which it resets, from an option that an operator has added, which it keeps.
@@ -14,31 +14,43 @@ from urllib.parse import quote, unquote
 
 from . import api
 from ._nodes import logger
+from ._values import seconds
 
-Definition = TypeVar("Definition", api.Job, api.Schedule)
+Definition = TypeVar("Definition", api.Job, api.Schedule, api.Consumer)
 
 _LABEL = "set-by-code"
 _MAX_LABELS = 64
 _MAX_LABEL_BYTES = 256
 #: The messages whose fields are independent options. Any other message is a single option.
-_GROUPS = {"retry", "timeouts", "concurrency", "resources", "logs", "retention", "notify"}
-#: Never copied from the cluster, which itself keeps a job disabled if an operator has disabled it.
-_NOT_KEPT = ("enabled", "handler", "command", "steps")
+_GROUPS = (
+    *(api.RetryPolicy, api.Timeouts, api.Concurrency, api.ResourceLimits, api.LogPolicy),
+    *(api.Retention, api.NotifyPolicy, api.EventFilter),
+)
+#: Neither recorded nor copied from the cluster, which itself keeps a job disabled if an operator has
+#: disabled it.
+_NOT_KEPT = {
+    "Job": {"name", "enabled", "handler", "command", "steps"},
+    "Schedule": {"name", "job", "enabled"},
+    "Consumer": {"name", "filter.names", "start_offset", "start_time"},
+}
+#: Apart from its labels, the later fields of a consumer only report its state.
+_CONSUMER_SETTINGS = {
+    field.name for field in api.Consumer.DESCRIPTOR.fields if field.number <= 15
+} - {"id", "version", "pause"} | {"labels"}
 
 
 def merged(wanted: Definition, found: Definition | None, *, replace: bool = False) -> Definition:
     """Returns `wanted` with its record, and with the options of `found` that code has not set."""
     result = type(wanted)() if found is None or replace else without_record(found)
-    if isinstance(result, api.Job):
-        _clear_defaults(result)
-    paths: list[str] = sorted(set(_paths(wanted)) - {"name", "job", *_NOT_KEPT})
-    for path in (*_NOT_KEPT, *paths, *([] if found is None else _recorded(found))):
+    _clear_defaults(result)
+    not_kept: set[str] = _NOT_KEPT[wanted.DESCRIPTOR.name]
+    paths: list[str] = sorted(set(_paths(wanted)) - not_kept)
+    for path in (*not_kept, *paths, *([] if found is None else _recorded(found))):
         _clear(result, path)
     result.MergeFrom(wanted)
     if isinstance(result, api.Job) and isinstance(found, api.Job) and _has_newer_fields(found):
-        result.edition = (
-            result.edition
-        )  # Even 0 is then sent. Otherwise the cluster keeps those fields.
+        # Even 0 is then sent. Otherwise the cluster keeps those fields.
+        result.edition = result.edition
     record = ",".join(paths) or "name"  # An empty record must differ from a missing one.
     for key, start in zip(_keys(), range(0, len(record), _MAX_LABEL_BYTES)):
         result.labels[key] = record[start : start + _MAX_LABEL_BYTES]
@@ -78,8 +90,16 @@ def as_read(version: api.JobRevision) -> tuple[api.Job, Iterable[api.Schedule]]:
     return version.job, version.schedules
 
 
-def has_record(job: api.Job) -> bool:
-    return _LABEL in job.labels
+def kept_settings(wanted: api.Consumer, found: api.Consumer) -> list[str]:
+    """Returns the settings of a consumer that the code does not set."""
+    found = without_record(found)
+    _clear_defaults(found)
+    kept = set(_paths(found)) - set(_paths(wanted))
+    return sorted(path for path in kept if path.partition(".")[0] in _CONSUMER_SETTINGS)
+
+
+def has_record(definition: Definition) -> bool:
+    return _LABEL in definition.labels
 
 
 def without_record(definition: Definition) -> Definition:
@@ -91,7 +111,12 @@ def without_record(definition: Definition) -> Definition:
 
 def _has_newer_fields(job: api.Job) -> bool:
     """Whether the job has a field that came with editions, which an older cluster would reject."""
-    return _sets_from(job, "edition") or any(_sets_from(step, "spread") for step in job.steps)
+    return (
+        _sets_from(job, "edition")
+        or _sets_from(job.timeouts, "max_overrun")
+        or _sets_from(job.approval, "approvers")
+        or any(_sets_from(step, "spread") for step in job.steps)
+    )
 
 
 def _sets_from(message: Any, first: str) -> bool:
@@ -113,7 +138,7 @@ def _paths(definition: Definition) -> Iterator[str]:
     for field, value in definition.ListFields():
         if isinstance(value, Mapping):
             yield from (f"{field.name}.{quote(key)}" for key in value)
-        elif field.name in _GROUPS and value.ListFields():
+        elif isinstance(value, _GROUPS) and value.ListFields():
             yield from (f"{field.name}.{inner.name}" for inner, _ in value.ListFields())
         else:
             yield field.name
@@ -130,19 +155,32 @@ def _clear(message: Any, path: str) -> None:
     elif isinstance(value, MutableMapping):
         if unquote(inner) in value:
             del value[unquote(inner)]
-    elif name in _GROUPS:
+    elif isinstance(value, _GROUPS):
         _clear(value, inner)
         if not value.ByteSize():
             message.ClearField(name)
 
 
-def _clear_defaults(job: api.Job) -> None:
+def _clear_defaults(one: Definition) -> None:
     """Removes the defaults that the cluster fills in, so that they do not become explicit settings."""
-    is_default = {
-        "queue": job.queue == "default",
-        "priority": job.priority == 5,
-        "retry.retries": job.retry.retries == (3 if job.handler else 0),
-        "timeouts.attempt": job.handler and job.timeouts.attempt.ToMilliseconds() == 300_000,
-    }
+    is_default: dict[str, object] = {}
+    if isinstance(one, api.Job):
+        is_default = {
+            "queue": one.queue == "default",
+            "priority": one.priority == 5,
+            "retry.retries": one.retry.retries == (3 if one.handler else 0),
+            "timeouts.attempt": one.handler and seconds(one.timeouts.attempt) == 300,
+        }
+    elif isinstance(one, api.Consumer):
+        delay = seconds(one.backoff.delay)
+        is_default = {
+            "mode": one.mode == one.KEYED,
+            "max_in_flight": one.max_in_flight == 1000,
+            "max_deliveries": one.max_deliveries == (1 if one.job else 10),
+            "acknowledge_timeout": seconds(one.acknowledge_timeout) == 30,
+            "backoff.backoff": one.backoff.backoff == one.backoff.EXPONENTIAL,
+            "backoff.delay": delay == 1,
+            "backoff.max_delay": seconds(one.backoff.max_delay) == max(delay, 300),
+        }
     for path in filter(is_default.get, is_default):
-        _clear(job, path)
+        _clear(one, path)

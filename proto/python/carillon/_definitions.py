@@ -5,12 +5,13 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Iterable, Mapping
+from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
 from . import api
 from ._calls import Caller, Steps
-from ._declared import as_read, has_record, merged, merged_schedules, without_record
-from ._errors import AlreadyExists, Error, NotFound, Unimplemented
+from ._declared import as_read, has_record, kept_settings, merged, merged_schedules, without_record
+from ._errors import Aborted, AlreadyExists, Error, NotFound, Unimplemented
 from ._jobs import Declaration, Jobs, definition
 from ._messages import build, differences
 from ._operations import call
@@ -23,6 +24,8 @@ if TYPE_CHECKING:
 
 _Jobs, _Consumers = api.JobService, api.ConsumerService
 _UPDATED = api.ApplyJobsResponse.Item.UPDATED
+#: How often a consumer is read again because somebody has changed it in the meantime.
+_MAX_CONFLICTS = 20
 
 
 def apply_job(
@@ -41,7 +44,7 @@ def apply_job(
     wanted = definition(name, options)
     found = yield from _find(self, wanted.name, call_timeout)
     version = found.version if found else 0
-    # ApplyJobs takes no expected version, so an edit that came after the read is merged in afterwards.
+    # Release 0.5.0 takes no expected version, so an edit that came after the read is merged in afterwards.
     for _ in range(2):
         request = api.ApplyJobsRequest(jobs=[merged(wanted, found, replace=replace)])
         [item] = (yield from call(self, _Jobs.ApplyJobs, request, call_timeout=call_timeout)).items
@@ -129,18 +132,26 @@ def apply_consumer(
     self: Caller,
     name: str,
     *events: str | Iterable[str],
+    replace: bool = False,
     call_timeout: Seconds | None = None,
     **options: Unpack[ConsumerOptions],
 ) -> Steps[api.Consumer]:
-    """Creates the consumer or replaces its definition, and returns it. It keeps its position.
+    """Creates or updates the consumer of these event name patterns, and returns it. It keeps its position.
 
-    `events` are the event name patterns to consume.
+    Options that an earlier call set and that are now omitted return to their defaults. Options that an
+    operator has added stay, unless `replace` is true.
     """
-    wanted = _consumer(name, events, options)
-    if created := (yield from _create(self, wanted, call_timeout)):
-        return created
-    request = api.UpdateConsumerRequest(consumer=wanted)
-    return (yield from call(self, _Consumers.UpdateConsumer, request, call_timeout=call_timeout))
+    declared, conflicts = _consumer(name, events, options), 0
+    while True:
+        wanted = deepcopy(declared)
+        if created := (yield from _create(self, wanted, call_timeout)):
+            return created
+        try:
+            return (yield from _update(self, wanted, replace, call_timeout))
+        except (Aborted, NotFound):
+            conflicts += 1
+            if conflicts > _MAX_CONFLICTS:
+                raise
 
 
 def ensure_consumer(
@@ -157,7 +168,7 @@ def ensure_consumer(
     query = api.GetConsumerRequest(consumer=name)
     found = yield from call(self, _Consumers.GetConsumer, query, call_timeout=call_timeout)
     _warn(self, "consumer", name, differences(wanted, found))
-    return found
+    return without_record(found)
 
 
 def _add(
@@ -272,12 +283,31 @@ def _create(
     self: Caller, consumer: api.Consumer, timeout: Seconds | None
 ) -> Steps[api.Consumer | None]:
     """If the consumer exists, returns None and clears its start, which applies only to a new one."""
-    request = api.CreateConsumerRequest(consumer=consumer)
+    request = api.CreateConsumerRequest(consumer=merged(consumer, None))
     try:
-        return (yield from call(self, _Consumers.CreateConsumer, request, call_timeout=timeout))
+        created = yield from call(self, _Consumers.CreateConsumer, request, call_timeout=timeout)
+        return without_record(created)
     except AlreadyExists:
         consumer.ClearField("start")
         return None
+
+
+def _update(
+    self: Caller, wanted: api.Consumer, replace: bool, timeout: Seconds | None
+) -> Steps[api.Consumer]:
+    query = api.GetConsumerRequest(consumer=wanted.name)
+    found = yield from call(self, _Consumers.GetConsumer, query, call_timeout=timeout)
+    request = api.UpdateConsumerRequest(
+        consumer=merged(wanted, found, replace=replace), expected_version=found.version
+    )
+    updated = yield from call(self, _Consumers.UpdateConsumer, request, call_timeout=timeout)
+    # Without a record, an option that has left the code looks like one that an operator has added.
+    if not has_record(found) and (kept := ", ".join(kept_settings(wanted, updated))):
+        self._nodes.warn(
+            f"consumer {wanted.name!r} keeps options that the code does not set ({kept}): "
+            "to remove them, call apply_consumer once with replace=True"
+        )
+    return without_record(updated)
 
 
 def _warn(self: Caller, kind: str, name: str, fields: Iterable[str]) -> None:

@@ -3,30 +3,38 @@
 from __future__ import annotations
 
 import threading
+import time
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from typing import Any
 
 from grpc import StatusCode
 
+from . import _fake_rules as rules
 from . import api
 from ._errors import AlreadyExists, InvalidArgument, NotFound
 from ._nodes import Nodes
-from ._values import encode
+from ._values import encode, seconds
+
+#: A fake execution is DELAYED only after it has snoozed.
+_LIVE = api.Execution.PENDING, api.Execution.RUNNING, api.Execution.DELAYED
 
 
 class FakeCluster:
     """Each method with a capitalized name serves the API method of that name."""
 
-    def __init__(self, jobs: Iterable[api.Job] | None) -> None:
-        self.accepts_any_job = jobs is None
-        self.jobs = {job.name: job for job in jobs or ()}
+    def __init__(self, accepts_any_job: bool) -> None:
+        self.accepts_any_job = accepts_any_job
+        self.jobs: dict[str, api.Job] = {}
         self.requests: list[api.EnqueueRequest] = []
         self.executions: dict[str, api.Execution] = {}
         self.events: list[api.EventDraft] = []
         self.results: dict[str, Any] = {}
         self.failures: list[Exception] = []
         self._answers: dict[str, tuple[tuple[str, bytes], bytes]] = {}
+        #: For each job and deduplication key: its executions, and the opener and end of its throttle window.
+        self._holders: dict[tuple[str, str], list[api.Execution]] = {}
+        self._windows: dict[tuple[str, str], tuple[str, float]] = {}
         self._lock = threading.Lock()
 
     def answer(self, path: str, body: bytes, key: str | None) -> bytes:
@@ -56,30 +64,64 @@ class FakeCluster:
             execution.result = encode(outcome, "the result")
             execution.state = api.Execution.COMPLETED
 
-    def Enqueue(self, request: api.EnqueueRequest) -> api.EnqueueResponse:
-        if not self.accepts_any_job:
-            self.GetJob(request)
-        holder = request.job, request.dedup_key, api.Execution.PENDING
-        for other in self.executions.values() if request.dedup_key else ():
-            if (other.job, other.dedup_key, other.state) == holder:
-                return api.EnqueueResponse(execution=other.id, disposition="KEPT")
+    def holders(self, job: str, key: str) -> list[api.Execution]:
+        """Returns the unfinished executions that have this deduplication key, oldest first."""
+        live = [one for one in self._holders.get((job, key), ()) if one.state in _LIVE]
+        if key:
+            self._holders[job, key] = live
+        return live
+
+    def _job(self, request: api.EnqueueRequest) -> api.Job:
+        is_unknown = self.accepts_any_job and request.job not in self.jobs
+        return api.Job() if is_unknown else self.GetJob(request)
+
+    def _check(self, request: api.EnqueueRequest, prefix: str) -> None:
+        job = self._job(request)
+        rules.check_request(request, job, prefix)
+        holders = self.holders(request.job, rules.key_of(request, job))
+        if holders and rules.rule_of(request, job).conflict == api.Deduplication.REFUSE:
+            message = f"execution {holders[-1].id} already holds this deduplication key"
+            raise AlreadyExists(StatusCode.ALREADY_EXISTS, message, "DUPLICATE_EXECUTION")
+
+    def _accept(self, request: api.EnqueueRequest) -> api.EnqueueResponse:
+        job = self._job(request)
+        rule, key = rules.rule_of(request, job), rules.key_of(request, job)
+        throttle = seconds(rule.window) if key and rule.conflict == rule.THROTTLE else 0
+        opener, end = self._windows.get((request.job, key), ("", 0))
+        if throttle and time.monotonic() < end:
+            return api.EnqueueResponse(execution=opener, disposition="THROTTLED")
+        holders, disposition = self.holders(request.job, key), "CREATED"
+        if holders:
+            newest = holders[-1]
+            old = self.requests[int(newest.id) - 1]
+            is_waiting = newest.state == api.Execution.PENDING
+            disposition = rules.disposition(rule.conflict, request, old if is_waiting else None)
+            if disposition in ("REPLACED", "DEBOUNCED"):
+                _copy_content(request, old)
+                _copy_content(request, newest)
+            if disposition != "AFTER":
+                return api.EnqueueResponse(execution=newest.id, disposition=disposition)
         self.requests.append(request)
         execution = api.Execution(
-            id=f"{len(self.requests):013}",
-            state="PENDING",
-            job=request.job,
-            payload=request.payload,
-            content_type=request.content_type,
-            dedup_key=request.dedup_key,
-            labels=request.labels,
+            id=f"{len(self.requests):013}", state="PENDING", job=request.job, dedup_key=key
         )
+        _copy_content(request, execution)
         self.executions[execution.id] = execution
+        holders.append(execution)
+        if throttle:
+            self._windows[request.job, key] = execution.id, time.monotonic() + throttle
         if request.job in self.results:
             self.end(execution, self.results[request.job])
-        return api.EnqueueResponse(execution=execution.id, disposition="CREATED")
+        return api.EnqueueResponse(execution=execution.id, disposition=disposition)
+
+    def Enqueue(self, request: api.EnqueueRequest) -> api.EnqueueResponse:
+        self._check(request, "")
+        return self._accept(request)
 
     def EnqueueBatch(self, request: api.EnqueueBatchRequest) -> api.EnqueueBatchResponse:
-        return api.EnqueueBatchResponse(responses=[self.Enqueue(one) for one in request.requests])
+        for index, one in enumerate(request.requests):
+            self._check(one, f"requests[{index}].")
+        return api.EnqueueBatchResponse(responses=list(map(self._accept, request.requests)))
 
     def GetExecution(self, request: Any) -> api.Execution:
         if request.execution not in self.executions:
@@ -91,7 +133,7 @@ class FakeCluster:
         execution = self.GetExecution(request)
         if execution.job in self.results and execution.state == api.Execution.PENDING:
             self.end(execution, self.results[execution.job])
-        if execution.state in (api.Execution.PENDING, api.Execution.DELAYED):
+        if execution.state in _LIVE:
             raise TimeoutError(
                 f"execution {execution.id} has not ended: "
                 f"set the fake client's results[{execution.job!r}], or call run_pending"
@@ -105,6 +147,8 @@ class FakeCluster:
         return execution
 
     def PublishEvents(self, request: api.PublishEventsRequest) -> api.PublishEventsResponse:
+        for index, event in enumerate(request.events):
+            rules.check_ranges(event, f"events[{index}].")
         items = []
         for event in request.events:
             self.events.append(event)
@@ -117,11 +161,16 @@ class FakeCluster:
         return self.jobs[request.job]
 
     def CreateJob(self, request: api.CreateJobRequest) -> api.Job:
+        rules.check_job(request.job, "job.")
         if request.job.name in self.jobs:
             raise AlreadyExists(StatusCode.ALREADY_EXISTS, f"job {request.job.name!r} exists")
         return self.jobs.setdefault(request.job.name, request.job)
 
     def ApplyJobs(self, request: api.ApplyJobsRequest) -> api.ApplyJobsResponse:
+        for index, job in enumerate(request.jobs):
+            rules.check_job(job, f"jobs[{index}].")
+        for index, schedule in enumerate(request.schedules):
+            rules.check_ranges(schedule, f"schedules[{index}].")
         if not request.validate_only:
             self.jobs.update((job.name, job) for job in request.jobs)
         items = [api.ApplyJobsResponse.Item(job=job.name, after=job) for job in request.jobs]
@@ -131,7 +180,14 @@ class FakeCluster:
         return api.ListSchedulesResponse()
 
     def CreateConsumer(self, request: api.CreateConsumerRequest) -> api.Consumer:
+        rules.check_ranges(request.consumer, "consumer.")
         return request.consumer
+
+
+def _copy_content(request: api.EnqueueRequest, target: api.EnqueueRequest | api.Execution) -> None:
+    target.payload, target.content_type = request.payload, request.content_type
+    target.labels.clear()
+    target.labels.update(request.labels)
 
 
 class FakeNodes(Nodes):

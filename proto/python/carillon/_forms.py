@@ -22,7 +22,7 @@ def _match(pattern: str, value: object) -> re.Match[str] | None:
 
 def _rate(value: object) -> Fields | None:
     found = _match(r"0*([1-9][0-9]*)/([^.].*)", value)
-    period = found and (microseconds(found[2]) or microseconds("1" + found[2]))
+    period = found and microseconds(found[2] if found[2][0].isdigit() else "1" + found[2])
     if not found or not period:
         return None
     return {"permits": int(found[1]), "period": timedelta(microseconds=period)}

@@ -14,8 +14,8 @@ from google.protobuf.message import Message
 from . import _forms
 from ._method import Request
 from ._values import duration, encode, timestamp
-from .api.short_forms import ALIASES as ALIASES
-from .api.short_forms import MAIN_FIELDS
+from .api.tables import ALIASES as ALIASES
+from .api.tables import MAIN_FIELDS
 
 #: Options of Celery, BullMQ and schedules, each with the option that an error suggests and how that one differs.
 _FOREIGN_NAMES = {

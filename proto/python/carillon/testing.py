@@ -113,7 +113,10 @@ class Context(_context.Context[Any, Any]):
 class _Fake(_client._BaseClient):
     def __init__(self, jobs: Jobs | None = None) -> None:
         """With `jobs`, the client rejects unknown jobs, and `run_pending` can call their functions."""
-        self._cluster = FakeCluster(None if jobs is None else [one.job for one in jobs])
+        self._cluster = FakeCluster(accepts_any_job=jobs is None)
+        schedules = [schedule for one in jobs or () for schedule in one.schedules]
+        request = api.ApplyJobsRequest(jobs=[one.job for one in jobs or ()], schedules=schedules)
+        self._cluster.ApplyJobs(request)
         self._nodes, self._timeout, self._key_ttl = FakeNodes(self._cluster), 30, None
         self._declared = {one.job.name: one for one in jobs or ()}
         #: Maps a job to the result of its executions, or to an exception that makes them fail.
@@ -142,7 +145,9 @@ class _Fake(_client._BaseClient):
             if number > limit:
                 raise RuntimeError(f"the handlers have enqueued more than {_MAX_RUNS} executions")
             execution = self._cluster.executions[f"{number:013}"]
-            if execution.state == api.Execution.PENDING and request.job in self._declared:
+            holders = self._cluster.holders(request.job, execution.dedup_key)
+            is_ready = execution.state == api.Execution.PENDING and holders[:1] in ([], [execution])
+            if is_ready and request.job in self._declared:
                 yield execution
 
     @contextlib.contextmanager
@@ -152,6 +157,7 @@ class _Fake(_client._BaseClient):
         payload = decode(execution.payload, execution.content_type)
         context = Context(payload, config=decode(declared.job.config, ""), job=execution.job)
         context.execution, context.labels = execution.id, dict(execution.labels)
+        execution.state = api.Execution.RUNNING
 
         def complete(value: Any) -> None:
             if context._retry.keys() & {"snooze", "hold"}:
@@ -159,7 +165,7 @@ class _Fake(_client._BaseClient):
                 return
             self._cluster.end(execution, value)
             self._cluster.EnqueueBatch(api.EnqueueBatchRequest(requests=context._enqueues))
-            self._cluster.events += context._events
+            self._cluster.PublishEvents(api.PublishEventsRequest(events=context._events))
 
         try:
             if types := declared_types(declared.function, _context.Context):
@@ -171,7 +177,7 @@ class _Fake(_client._BaseClient):
 
 
 class Client(_Fake, _client.Client):
-    """A `carillon.Client` that checks and encodes its arguments as usual, but only records the calls."""
+    """A `carillon.Client` that enforces a node's ranges and deduplication, but only records the calls."""
 
     def run_pending(self) -> None:
         """Runs each waiting execution and its follow-ups once. Raises the exception of a handler."""

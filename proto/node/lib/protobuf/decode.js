@@ -46,7 +46,8 @@ const isNumeric = (kind) => kind in enums || /^(u?int|fixed|bool)/.test(kind);
 /**
  * @param {string} type
  * @param {Uint8Array} bytes
- * @param {boolean} isRaw Whether JSON stays bytes, so that one bad payload cannot spoil the whole message.
+ * @param {boolean | "exact"} isRaw Whether JSON stays bytes, so that one bad payload cannot spoil the whole
+ *   message. With "exact", times do too, because a `Date` has no microseconds.
  * @returns {any}
  */
 function decode(type, bytes, isRaw = false) {
@@ -83,10 +84,11 @@ function unpack(kind, content) {
   return items;
 }
 
-/** @param {string} kind @param {bigint | Buffer} content */
+/** @param {string} kind @param {bigint | Buffer} content @param {boolean | "exact"} isRaw */
 function convert(kind, content, isRaw = false) {
   if (typeof content !== "bigint") {
     if (kind === "map") return Object.values(decode("MapEntry", content));
+    if (kind === "Timestamp" && isRaw === "exact") return content;
     if (kind in messages) return decode(kind, content, isRaw);
     return kind === "string" ? content.toString() : content;
   }

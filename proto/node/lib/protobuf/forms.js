@@ -17,7 +17,7 @@ const commaSeparated = (text) => text.split(/, */);
 /** @param {unknown} value */
 function rate(value) {
   const found = match(/^0*([1-9]\d*)\/([^.].*)$/, value);
-  const period = found && (microseconds(found[2]) || microseconds(`1${found[2]}`));
+  const period = found && microseconds(found[2].replace(/^(?=\D)/, "1"));
   return found && period ? { permits: found[1], period: period / 1e6 } : undefined;
 }
 

@@ -111,4 +111,4 @@ function expand(type, value, path) {
   return fields;
 }
 
-module.exports = { expand, invalid, join, object };
+module.exports = { expand, invalid, isObject, join, object };

@@ -31,6 +31,17 @@ class Worker extends Service {
     for (const [key, handler] of Object.entries(handlers)) this.handler(key, /** @type {any} */ (handler));
   }
 
+  /** @param {import("../../jobs").Jobs<any>} jobs */
+  include(jobs) {
+    for (const { job, handler } of jobs) {
+      if (job.module !== (this.#description.module ?? "")) {
+        throw new Error(`job '${job.name}' needs a worker with the option module: "${job.module}"`);
+      }
+      this.handler(job.handler, handler);
+    }
+    return this;
+  }
+
   async run() {
     await this.serve(require.resolve("./thread"), this.#description, (/** @type {ToHandler} */ message, caller) => {
       if (message.kind === "start") void this.#start(message, caller);
