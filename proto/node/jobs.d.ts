@@ -1,6 +1,6 @@
 // Jobs and schedules that are declared beside their handlers.
 import type * as api from "./api";
-import type { Handler } from "./context";
+import type { CallbackHandler } from "./context";
 
 export type ScheduleOptions = Omit<api.ScheduleInput, "name" | "job">;
 
@@ -13,7 +13,7 @@ export interface DeclaredJobOptions extends Omit<api.JobInput, "name" | "command
 export interface Declaration {
   job: api.Job;
   schedules: api.Schedule[];
-  handler: Handler;
+  handler: CallbackHandler;
 }
 
 /**
@@ -28,11 +28,11 @@ export class Jobs<Payloads = Record<string, any>> {
   constructor(owner: string, options?: Pick<api.JobInput, "edition">);
   readonly owner: string;
   /** Declares a job, and returns its handler. */
-  job<J extends keyof Payloads & string>(name: J, handler: Handler<Payloads[J]>): Handler<Payloads[J]>;
-  job<J extends keyof Payloads & string>(
+  job<J extends keyof Payloads & string, H extends CallbackHandler<Payloads[J]>>(name: J, handler: H): H;
+  job<J extends keyof Payloads & string, H extends CallbackHandler<Payloads[J]>>(
     name: J,
     options: DeclaredJobOptions,
-    handler: Handler<Payloads[J]>,
-  ): Handler<Payloads[J]>;
+    handler: H,
+  ): H;
   [Symbol.iterator](): Iterator<Declaration>;
 }

@@ -108,9 +108,11 @@ function explain(error, { jobs = [], schedules = [] }) {
   if (place) {
     const [job, schedule] = [jobs[Number(index)], schedules[Number(index)]];
     const subject = list === "jobs" ? `job ${job.name}` : `schedule ${schedule.job}/${schedule.name}`;
-    error.message = `${subject}: ${error.message.replace(`${place}.`, "")}`;
+    const start = error.message.startsWith(`${place}.`) ? place.length + 1 : 0;
+    error.message = `${subject}: ${error.message.slice(start)}`;
+  } else if (error.code === "UNIMPLEMENTED") {
+    error.message += " (applyJobs requires release 0.5.0 or later on all nodes)";
   }
-  if (error.code === "UNIMPLEMENTED") error.message += " (applyJobs requires release 0.5.0 or later on all nodes)";
   if (error.reason === "JOB_HAS_LIVE_EXECUTIONS") {
     error.message =
       `${error.message.split(": choose")[0]}, which may have no handler after this deploy: keep the job until that ` +

@@ -13,7 +13,7 @@ jobs.job("halve", { config: { by: 2 } }, async ({ payload, config, emit, enqueue
   return 1 / payload;
 });
 jobs.job("urgent", ({ enqueue }) => enqueue("halve", 1, { priority: 10 }));
-jobs.job("endless", ({ enqueue }) => enqueue("endless"));
+jobs.job("endless", ({ enqueue }) => Array.from({ length: 1000 }, () => enqueue("endless")));
 
 test("only completed handlers have effects", async () => {
   const client = new testing.Client(jobs);
@@ -35,6 +35,16 @@ test("an invalid follow-up fails its execution, and an endless chain stops", asy
   assert.equal((await client.wait(id)).state, "FAILED");
   await client.enqueue("endless");
   await assert.rejects(client.runPending(), /more than 10000/);
+});
+
+test("a handler ends as it does in a worker", async () => {
+  const styles = new Jobs("styles");
+  styles.job("callback", (context, done) => void setTimeout(done, 10, null, 7));
+  styles.job("all", () => Promise.all([undefined]));
+  const client = new testing.Client(styles);
+  const ids = [await client.enqueue("callback"), await client.enqueue("all")];
+  await client.runPending();
+  assert.deepEqual(await Promise.all(ids.map((id) => client.result(id))), [7, [null]]);
 });
 
 test("results and failures can be prepared", async () => {

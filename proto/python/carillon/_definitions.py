@@ -91,12 +91,12 @@ def apply_jobs(
     try:
         answer = yield from _apply(self, request, orphan, call_timeout)
     except Error as error:
-        if isinstance(error, Unimplemented):
-            error.message += " (apply_jobs requires release 0.5.0 or later on all nodes)"
         if place := re.match(r"(jobs|schedules)\[(\d+)\]", error.field):
             one = getattr(request, place[1])[int(place[2])]
             subject = f"job {one.name}" if place[1] == "jobs" else f"schedule {one.job}/{one.name}"
             error.message = f"{subject}: {error.message.removeprefix(place[0] + '.')}"
+        elif isinstance(error, Unimplemented):
+            error.message += " (apply_jobs requires release 0.5.0 or later on all nodes)"
         raise
     for item in answer.items:
         for warning in (*item.before.warnings, *item.after.warnings):

@@ -2,6 +2,8 @@
 // A fake client, and arguments for calling handlers, for unit tests without a cluster. See testing.d.ts.
 /** @import { Declaration, Jobs } from "../../jobs" */
 /** @import { Run } from "./cluster" */
+const { Call } = require("../call");
+const { promisified, takesCallback } = require("../callback");
 const { Client: RealClient } = require("../client");
 const { CarillonError } = require("../errors");
 const { contentOf } = require("../json");
@@ -62,10 +64,18 @@ class Client extends RealClient {
   /** @param {Run} run @param {Declaration} declared */
   async #perform({ request, execution }, { job, handler }) {
     const config = contentOf(job.config, "", {});
-    const inputs = { config, job: job.name, execution: execution.id, labels: request.labels };
+    const controller = new AbortController();
+    const { signal } = controller;
+    const inputs = { config, job: job.name, execution: execution.id, labels: request.labels, signal };
     const { context: argument, outcome } = attempt(contentOf(request.payload, request.contentType, {}), inputs);
     execution.state = "RUNNING";
-    const { complete, fail } = outcome.returned(await handler(argument));
+    // A worker calls the handler in the same way, so its callback and its unawaited work count here too.
+    const { warn } = this.#cluster;
+    const call = new Call(controller, { timeout: Infinity, warn, check() {} });
+    /** @type {Function} */
+    const work = takesCallback(handler) ? promisified(handler) : handler;
+    const value = await call.run(() => call.handle(() => work(argument), work.length > 1));
+    const { complete, fail } = outcome.returned(value, warn);
     if (!complete) {
       if (fail?.outcome !== "SNOOZED") throw new Error(fail?.error);
       execution.state = "DELAYED";
