@@ -36,7 +36,13 @@ class Application(Case):
 
     def test_its_types_and_unit_tests_pass_without_a_cluster(self):
         methods = {"Job": "apply_job", "EnqueueRequest": "enqueue", "EventDraft": "publish"}
-        calls = [f"client.{methods[m]}('a', {name}=None)\n" for m in ALIASES for name in ALIASES[m]]
+        calls = [f"client.{methods[m]}('a', {name}=None)\n" for m in methods for name in ALIASES[m]]
+        calls += [
+            "client.apply_job('a', timeout='1h30m', rate='10/m', notify='a@example.org', on=['a'])\n",
+            "client.apply_job('a', notify=['a'], target='all', resources={'memory_bytes': '1GiB'})\n",
+            "carillon.Jobs('a').job('a', schedules={'a': {'every': 300, 'timezone': 'UTC'}})\n",
+            "client.wait(client.enqueue('a', delay='5m', not_before='2040-01-01T00:00Z'), '1m')\n",
+        ]
         self.write({"mistakes.py": MISTAKES + "".join(calls)})
         programs = guide("python", "python-workers")
         self.write({name: text for name, text in programs.items() if name != "worker.py"})
