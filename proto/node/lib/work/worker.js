@@ -34,6 +34,17 @@ class Worker extends Service {
     for (const [key, handler] of Object.entries(handlers)) this.handler(key, /** @type {any} */ (handler));
   }
 
+  /** @param {import("../../jobs").Jobs<any>} jobs */
+  include(jobs) {
+    for (const { job, handler } of jobs) {
+      if (job.module !== (this.#description.module ?? "")) {
+        throw new Error(`job '${job.name}' needs a worker with the option module: "${job.module}"`);
+      }
+      this.handler(job.handler, handler);
+    }
+    return this;
+  }
+
   /** @param {RunOptions} options */
   async run(options = {}) {
     // Earlier programs may pass any value, as in `promise.then(run)`.
