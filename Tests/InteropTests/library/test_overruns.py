@@ -183,3 +183,14 @@ class Overruns(Case):
         self.assertEqual(self.outcomes(unwanted), ["CANCELLED"])
         self.assertEqual(self.outcomes(bounded), ["TIMEOUT"])
         self.assertEqual(self.ended(bounded).error, "timed out after 1 s")
+
+    def test_a_cancellation_during_the_grace_period_discards_the_result(self):
+        release = threading.Event()
+        self.addCleanup(release.set)
+        self.work({"graced": lambda c: release.wait(60)})
+        id = self.begin("graced", kill_grace=60)
+        eventually("the timeout", lambda: self.client.execution(id).cancelling)
+        self.client.cancel(id)
+        release.set()
+        ended = self.ended(id)
+        self.assertEqual((ended.state, ended.result, ended.attempt), (ended.CANCELLED, b"", 1))
