@@ -54,7 +54,7 @@ class Outcome {
   }
 
   /** @param {unknown} value @param {(text: string) => void} warn @returns {Report} */
-  returned(value, warn) {
+  returned(value, warn = () => {}) {
     this.#hasEnded = true;
     // The handler has done its work, which a retry would repeat.
     const reject = (/** @type {string} */ error, reason = "RESULT_TOO_LARGE") =>
