@@ -47,7 +47,7 @@ SETTINGS = """
 SECRET_KEY = "none"
 INSTALLED_APPS = ["carillon.django", "shop"]
 DATABASES = {"default": {"ENGINE": "django.db.backends.sqlite3", "NAME": "db"}}
-OPTIONS = {"NAME": "site", "TIMEOUT": 30}
+OPTIONS = {"NAME": "django", "TIMEOUT": 30}
 TASKS = {"default": {"BACKEND": "carillon.django.backend.CarillonBackend", "OPTIONS": OPTIONS}}
 """
 
@@ -68,7 +68,7 @@ def python_source(way: str, head: str, declare: str, parameter: str, prologue: s
     source = PYTHON + head
     for row in rows_of(way):
         keys = {re.sub("([A-Z])", r"_\1", key).lower(): one for key, one in keys_of(row).items()}
-        source += declare.format(name=f"{way}.{row.name}", keys=keys)
+        source += declare.format(name=row.name, keys=keys)
         source += f"\ndef {function_name(row)}({parameter}):\n    {prologue}\n"
         source += f"    work = begin(c, p)\n    {row.python}\n"
     return source
@@ -113,10 +113,11 @@ class Applications(Cluster):
         self.add_worker("w", "--queue", "m", "--slots", 3, "--worker-path", path)
 
     def start_libraries(self) -> None:
-        library = {"PYTHONPATH": f"{ROOT}/proto/python:{self.directory}"}
+        library = self.client_environment()
+        library["PYTHONPATH"] = f"{ROOT}/proto/python:{self.directory}"
         head = "import carillon\njobs = carillon.Jobs('python')\n"
         source = python_source(
-            "python", head, "@jobs.job({name!r}, **{keys})", "c", "p = c.payload"
+            "python", head, "@jobs.job('python.{name}', **{keys})", "c", "p = c.payload"
         )
         source += "carillon.Client().apply_jobs(jobs)\nworker = carillon.Worker()\n"
         self.write("app.py", source + "worker.include(jobs)\nworker.run(concurrency=8)\n")
@@ -130,7 +131,7 @@ class Applications(Cluster):
         self.write(
             "app.mjs", source + "await new carillon.Worker({ handlers, concurrency: 8 }).run();"
         )
-        self.spawn("node", "node", "app.mjs")
+        self.spawn("node", "node", "app.mjs", environment=library)
 
         head = "from django.tasks import task\nfrom carillon.django import current_context, job\n"
         declare = "@job(name={name!r}, **{keys})\n@task"

@@ -92,7 +92,8 @@ function lossyKind(item) {
   if (isPromise(item)) return "a promise: await it";
   if (isNativeError(item) || item instanceof Error) return "an Error: throw it, or return its message";
   if (!isMap(item) && !isSet(item) && Object.keys(item).length > 0) return "";
-  return unfitKind(item);
+  // A class without public fields is often just empty.
+  return Object.prototype.toString.call(item) === "[object Object]" ? "" : unfitKind(item);
 }
 
 /** Returns the promises in a result that are not in `seen`. @param {unknown} value */

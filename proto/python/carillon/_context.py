@@ -1,6 +1,7 @@
 from __future__ import annotations
 
 import base64
+import contextlib
 import re
 import threading
 from dataclasses import replace
@@ -20,12 +21,14 @@ from ._values import (
     Config,
     Event,
     Payload,
+    Seconds,
     decode,
     duration,
     encode,
     sendable,
     time_of,
     timestamp,
+    to_seconds,
 )
 from ._work.attempt import Attempt
 
@@ -213,7 +216,7 @@ class Context(Generic[Payload, Config]):
         self._event_bytes = size
         self._enqueues.append(request)
 
-    def retry_after(self, seconds: float | timedelta) -> None:
+    def retry_after(self, seconds: Seconds) -> None:
         """If this attempt fails, waits at least `seconds` before the next attempt."""
         self._retry = {"retry_after": _delay(seconds, 0)}
 
@@ -221,11 +224,11 @@ class Context(Generic[Payload, Config]):
         """If this attempt fails, does not retry the execution."""
         self._retry = {"final": True}
 
-    def snooze(self, seconds: float | timedelta) -> None:
+    def snooze(self, seconds: Seconds) -> None:
         """Runs the execution again after `seconds`. This attempt does not count as a retry."""
         self._retry = {"snooze": _delay(seconds, 1)}
 
-    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: Seconds, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also delays other executions for the same time.
 
         `scope` selects those with the same "key", "job", "queue" or "pool".
@@ -261,12 +264,14 @@ def _reject_secrets(request: api.EnqueueRequest, masker: Masker) -> None:
         _reject_secrets(child, masker)
 
 
-def _delay(seconds: float | timedelta, min_seconds: float) -> Duration | None:
-    if isinstance(seconds, timedelta):
-        seconds = seconds.total_seconds()
+def _delay(seconds: Seconds, min_seconds: float) -> Duration | None:
+    if isinstance(seconds, (timedelta, str)):
+        with contextlib.suppress(TypeError):
+            seconds = to_seconds(seconds, "delay")
     if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _MAX_DELAY:
         raise ValueError(
-            f"invalid delay {seconds!r}: use a number of seconds from 0 to {_MAX_DELAY}"
+            f"invalid delay {seconds!r}: use a number of seconds from 0 to {_MAX_DELAY}, "
+            'or a text such as "10m"'
         )
     return duration(max(seconds, min_seconds))
 

@@ -14,7 +14,8 @@ from . import _fake_rules as rules
 from . import api
 from ._errors import AlreadyExists, InvalidArgument, NotFound
 from ._nodes import Nodes
-from ._values import encode, seconds
+from ._json import dumps_result
+from ._values import seconds
 
 #: A fake execution is DELAYED only after it has snoozed.
 _LIVE = api.Execution.PENDING, api.Execution.RUNNING, api.Execution.DELAYED
@@ -61,7 +62,7 @@ class FakeCluster:
         if isinstance(outcome, BaseException):
             execution.state, execution.error = api.Execution.FAILED, str(outcome)
         else:
-            execution.result = encode(outcome, "the result")
+            execution.result = dumps_result(outcome)[0]
             execution.state = api.Execution.COMPLETED
 
     def holders(self, job: str, key: str) -> list[api.Execution]:

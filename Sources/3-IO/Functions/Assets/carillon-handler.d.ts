@@ -104,13 +104,13 @@ declare module "carillon-handler" {
     /** Publishes an event when the attempt completes. A failed attempt publishes no events. */
     emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
     /** If this attempt fails, delays the next attempt by at least `seconds`. */
-    retryAfter(seconds: number): void;
+    retryAfter(seconds: number | string): void;
     /** If this attempt fails, prevents any further attempt. */
     noRetry(): void;
-    /** Runs the execution again after `seconds`. This does not count toward the retry limit. */
-    snooze(seconds: number): void;
+    /** Runs the execution again after `seconds`, or a duration such as "10m". This does not count toward the retry limit. */
+    snooze(seconds: number | string): void;
     /** Like `snooze`, but also prevents other executions in `scope` (default: key) from starting meanwhile. */
-    hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
+    hold(seconds: number | string, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
   /** The return value is the execution's result and must be JSON serializable. Throwing fails the attempt. */

@@ -243,7 +243,7 @@ class Context(Generic[Payload, Config]):
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float | timedelta) -> None:
+    def retry_after(self, seconds: float | str | timedelta) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -251,11 +251,11 @@ class Context(Generic[Payload, Config]):
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float | timedelta) -> None:
+    def snooze(self, seconds: float | str | timedelta) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: float | str | timedelta, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".

@@ -160,7 +160,8 @@ function readSecret(name) {
 
 function seconds(value, method) {
   if (Number.isFinite(value) && value >= 0) return value;
-  throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
+  if (typeof value === "string" && /^(\d+(ms|[smhd]))+$/.test(value)) return value;
+  throw new RangeError(`${method} takes a number of seconds or a text such as "10m", not ${format("%o", value)}`);
 }
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */

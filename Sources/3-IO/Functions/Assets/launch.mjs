@@ -136,10 +136,12 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-/** Whether the function expects a callback, like `(job, done)` in other job queues. */
+/** Whether the function names its second parameter like a callback, as in `(job, done)`, and uses it. */
 function takesCallback(handler) {
-  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, "");
-  return handler.length === 2 && /^[^(]*\([^()]*,\s*(done|cb|callback)\d*\s*,?\s*\)/.test(source);
+  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|(?<![:"'`])\/\/[^\n]*/gs, "");
+  // The first parameter may be a pattern with defaults, and a bundler adds digits to a name that is taken.
+  const name = /^[^(]*\(\s*(?:[\w$]+|\{.*?\})\s*,\s*((?:done|cb|callback)\d*)\s*[,)]/s.exec(source)?.[1];
+  return handler.length > 1 && Boolean(name) && source.split(new RegExp(`\\b${name}\\b`)).length > 2;
 }
 
 /** Returns the value that the function passes to its callback, unless its promise has one first. */
@@ -147,10 +149,7 @@ function callWithCallback(invoke) {
   return new Promise((resolve, reject) => {
     const returned = invoke((error, value) => (error ? reject(error) : resolve(value)));
     if (returned instanceof Promise) returned.then((value) => value === undefined || resolve(value), reject);
-    idle.listener = () => {
-      write(2, "warning: the function has ended without calling its callback\n");
-      setImmediate(resolve, returned);
-    };
+    idle.listener = () => setImmediate(reject, mistake("the function has ended without calling its callback"));
   }).finally(() => (idle.listener = null));
 }
 

@@ -131,13 +131,13 @@ declare module "carillon-handler" {
     /** Publishes an event when the attempt completes. A failed attempt publishes no events. */
     emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
     /** If this attempt fails, delays the next attempt by at least `seconds`. */
-    retryAfter(seconds: number): void;
+    retryAfter(seconds: number | string): void;
     /** If this attempt fails, prevents any further attempt. */
     noRetry(): void;
-    /** Runs the execution again after `seconds`. This does not count toward the retry limit. */
-    snooze(seconds: number): void;
+    /** Runs the execution again after `seconds`, or a duration such as "10m". This does not count toward the retry limit. */
+    snooze(seconds: number | string): void;
     /** Like `snooze`, but also prevents other executions in `scope` (default: key) from starting meanwhile. */
-    hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
+    hold(seconds: number | string, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
   /** The return value is the execution's result and must be JSON serializable. Throwing fails the attempt. */
@@ -391,7 +391,7 @@ class Context(Generic[Payload, Config]):
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float | timedelta) -> None:
+    def retry_after(self, seconds: float | str | timedelta) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -399,11 +399,11 @@ class Context(Generic[Payload, Config]):
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float | timedelta) -> None:
+    def snooze(self, seconds: float | str | timedelta) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float | timedelta, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: float | str | timedelta, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".
@@ -2295,7 +2295,8 @@ function readSecret(name) {
 
 function seconds(value, method) {
   if (Number.isFinite(value) && value >= 0) return value;
-  throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
+  if (typeof value === "string" && /^(\d+(ms|[smhd]))+$/.test(value)) return value;
+  throw new RangeError(`${method} takes a number of seconds or a text such as "10m", not ${format("%o", value)}`);
 }
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
@@ -2499,10 +2500,12 @@ async function load() {
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
-/** Whether the function expects a callback, like `(job, done)` in other job queues. */
+/** Whether the function names its second parameter like a callback, as in `(job, done)`, and uses it. */
 function takesCallback(handler) {
-  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|\/\/[^\n]*/gs, "");
-  return handler.length === 2 && /^[^(]*\([^()]*,\s*(done|cb|callback)\d*\s*,?\s*\)/.test(source);
+  const source = Function.prototype.toString.call(handler).replace(/\/\*.*?\*\/|(?<![:"'`])\/\/[^\n]*/gs, "");
+  // The first parameter may be a pattern with defaults, and a bundler adds digits to a name that is taken.
+  const name = /^[^(]*\(\s*(?:[\w$]+|\{.*?\})\s*,\s*((?:done|cb|callback)\d*)\s*[,)]/s.exec(source)?.[1];
+  return handler.length > 1 && Boolean(name) && source.split(new RegExp(`\\b${name}\\b`)).length > 2;
 }
 
 /** Returns the value that the function passes to its callback, unless its promise has one first. */
@@ -2510,10 +2513,7 @@ function callWithCallback(invoke) {
   return new Promise((resolve, reject) => {
     const returned = invoke((error, value) => (error ? reject(error) : resolve(value)));
     if (returned instanceof Promise) returned.then((value) => value === undefined || resolve(value), reject);
-    idle.listener = () => {
-      write(2, "warning: the function has ended without calling its callback\n");
-      setImmediate(resolve, returned);
-    };
+    idle.listener = () => setImmediate(reject, mistake("the function has ended without calling its callback"));
   }).finally(() => (idle.listener = null));
 }
 
