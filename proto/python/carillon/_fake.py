@@ -13,8 +13,8 @@ from grpc import StatusCode
 from . import _fake_rules as rules
 from . import api
 from ._errors import AlreadyExists, InvalidArgument, NotFound
-from ._nodes import Nodes
 from ._json import dumps_result
+from ._nodes import Nodes
 from ._values import seconds
 
 #: A fake execution is DELAYED only after it has snoozed.
