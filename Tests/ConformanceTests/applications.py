@@ -14,7 +14,10 @@ from nodes import ROOT, Cluster, eventually
 from rest_api import API
 
 PYTHON = """
-import json, threading, time
+import asyncio, json, threading, time
+
+async def fail():
+    1 / 0
 
 def begin(c, p):
     def mark(word):
@@ -69,7 +72,8 @@ def python_source(way: str, head: str, declare: str, parameter: str, prologue: s
     for row in rows_of(way):
         keys = {re.sub("([A-Z])", r"_\1", key).lower(): one for key, one in keys_of(row).items()}
         source += declare.format(name=row.name, keys=keys)
-        source += f"\ndef {function_name(row)}({parameter}):\n    {prologue}\n"
+        kind = "async def" if "await" in str(row.python) else "def"
+        source += f"\n{kind} {function_name(row)}({parameter}):\n    {prologue}\n"
         source += f"    work = begin(c, p)\n    {row.python}\n"
     return source
 

@@ -40,18 +40,29 @@ class _Tasks:
 _tasks: contextvars.ContextVar[_Tasks] = contextvars.ContextVar("carillon_tasks")
 
 
+class _Task(asyncio.Task[Any]):
+    """Notes when it is passed to `asyncio.wait`, whose caller may ignore its exception on purpose."""
+
+    was_waited_for = False
+
+    def add_done_callback(self, callback: Any, /, **options: Any) -> None:
+        self.was_waited_for |= getattr(callback, "__module__", "") == "asyncio.tasks"
+        super().add_done_callback(callback, **options)
+
+
 def _has_unseen_exception(task: asyncio.Task[Any]) -> bool:
     # asyncio has no public way to ask this, and `exception()` itself marks the exception as seen.
-    return getattr(task, "_log_traceback", False)
+    return getattr(task, "_log_traceback", False) and not getattr(task, "was_waited_for", False)
 
 
 def _create_task(
     loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any
 ) -> asyncio.Task[Any]:
-    task = asyncio.Task(coroutine, loop=loop, **options)
-    if (tasks := _tasks.get(None)) and tasks.is_open:
-        tasks.started.add(task)
-        task.add_done_callback(tasks.ended)
+    if not ((tasks := _tasks.get(None)) and tasks.is_open):
+        return asyncio.Task(coroutine, loop=loop, **options)
+    task = _Task(coroutine, loop=loop, **options)
+    tasks.started.add(task)
+    task.add_done_callback(tasks.ended)
     return task
 
 
