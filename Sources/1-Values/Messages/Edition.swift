@@ -14,7 +14,7 @@ public enum Edition: UInt32, Sendable, CaseIterable {
   /// The paths of a job's Boolean fields that the edition decides unless they are set.
   public static let switches = [
     "stop_on_error", "may_move", "inherit_values", "strict_outputs", "repeat_on_change",
-    "include_parts", "ssh_hosts", "interruption_uses_retry", "exact_integers",
+    "include_parts", "ssh_hosts", "interruption_uses_retry", "exact_integers", "await_work",
   ]
 
   public init?(text: String) {
@@ -52,6 +52,7 @@ extension Job {
     job.repeatOnChange = repeatOnChange ?? is2027
     job.sshHosts = sshHosts ?? is2027
     job.exactIntegers = exactIntegers ?? is2027
+    job.awaitWork = awaitWork ?? (is2027 || moduleFunction != nil)
     job.interruptionUsesRetry = interruptionUsesRetry ?? (!is2027 && retry?.onLost != .repeat)
     if cleanupScope == .unspecified { job.cleanupScope = is2027 ? .run : .needs }
     if event.utf8.starts(with: "execution.".utf8) || event.utf8.starts(with: "*".utf8) {
@@ -77,6 +78,7 @@ extension Job {
     job.stopOnError = hasScript ? full.stopOnError : stopOnError
     job.sshHosts = maySelectUnnamedHosts ? full.sshHosts : sshHosts
     job.exactIntegers = runsJavaScript ? full.exactIntegers : exactIntegers
+    job.awaitWork = !handler.isEmpty && (module.isEmpty || isSetByCode) ? full.awaitWork : awaitWork
     let hasLauncher = !launcher.isEmpty || steps.contains { !$0.launcher.isEmpty }
     job.interruptionUsesRetry = hasLauncher ? full.interruptionUsesRetry : interruptionUsesRetry
     if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }

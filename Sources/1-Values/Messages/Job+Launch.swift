@@ -6,11 +6,14 @@ extension Job {
 
   public var isCommand: Bool { !command.isEmpty }
 
-  /// Whether the handler names a JavaScript or TypeScript function of a module.
-  public var runsJavaScript: Bool {
-    let function = HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler)
-    return !module.isEmpty && function != nil && function?.runtime != .python
+  var moduleFunction: HandlerFunction? {
+    module.isEmpty ? nil : HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler)
   }
+
+  /// Whether the handler names a JavaScript or TypeScript function of a module.
+  public var runsJavaScript: Bool { moduleFunction?.runtime ?? .python != .python }
+  /// Whether an application has applied the job through a library.
+  public var isSetByCode: Bool { labels.contains { $0.key == "set-by-code" } }
 
   /// Whether `stopOnError` applies to the command: it has several lines, and a POSIX shell runs it.
   public var hasShellLines: Bool {

@@ -23,9 +23,10 @@ public enum Launcher {
     return (name, asset(name))
   }
 
-  private static let pythonModules = ["launch", "handler", "json", "reuse", "unawaited"].map {
-    "carillon_\($0).py"
-  }
+  private static let pythonModules = ["launch", "handler", "json", "reuse", "unawaited", "tasks"]
+    .map {
+      "carillon_\($0).py"
+    }
 
   /// The files that `call` needs, by name.
   static var callingFiles: [String: Bytes] {

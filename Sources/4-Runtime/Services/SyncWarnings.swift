@@ -46,7 +46,7 @@ extension ServiceContext {
       let schedule = try? Schedule(decoding: bytes),
       let job = node.readMachine({ $0.ownership(ofJob: schedule.job) }),
       // A library keeps the schedules that operators have added.
-      !job.labels.contains(where: { $0.key == "set-by-code" })
+      !job.isSetByCode
         || schedule.labels.contains(where: { $0.key == "set-by-code" })
     else { return answer }
     let texts = job.syncWarnings().map(\.message)

@@ -158,7 +158,7 @@ import Units
       }
       if job.steps.isEmpty { job.command = pick("x", "x\ny", "") }
       if job.steps.isEmpty, !job.isCommand { job.handler = pick("a.ts", "a.js#f", "a.py#f") }
-      (job.module, job.exactIntegers) = (pick("", "m"), flag())
+      (job.module, job.exactIntegers, job.awaitWork) = (pick("", "m"), flag(), flag())
       (job.sshHosts, job.interruptionUsesRetry, job.launcher) = (flag(), flag(), pick("", "http"))
       job.placement = pick(nil, Placement(required: "a = b"), Placement(required: "a != b"))
       (job.target, job.retry) = (
@@ -186,7 +186,7 @@ import Units
     }
     if job.target == nil, job.placement?.required != "a != b" { job.sshHosts = nil }
     if job.launcher.isEmpty { job.interruptionUsesRetry = nil }
-    if !job.handler.isEmpty { job.sshHosts = nil }
+    if job.handler.isEmpty { job.awaitWork = nil } else { job.sshHosts = nil }
     if job.module.isEmpty || !["a.ts", "a.js#f"].contains(job.handler) { job.exactIntegers = nil }
     if !job.steps.contains(where: { $0.when == .failure }) { job.cleanupScope = .unspecified }
     if job.steps.isEmpty {

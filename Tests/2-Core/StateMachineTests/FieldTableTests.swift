@@ -58,7 +58,7 @@ import Units
     (full.edition, full.stopOnError, full.mayMove, full.inheritValues) = (2027, true, true, true)
     (full.strictOutputs, full.repeatOnChange, full.cleanupScope) = (true, true, .run)
     (full.sshHosts, full.expectReboot, full.interruptionUsesRetry) = (true, true, true)
-    full.exactIntegers = true
+    (full.exactIntegers, full.awaitWork) = (true, true)
     (full.keepBackground, full.successExitCodes, full.importRecord) = (true, [1], "r")
     (full.launcher, full.launcherOptions) = ("l", [Label("a", "b")])
     (full.event, full.filter, full.coalesce, full.reenter, full.includeParts) = (

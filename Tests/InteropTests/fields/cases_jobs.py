@@ -180,6 +180,7 @@ JOB = {
     "workspace": Tested(ETL),
     "edition": EDITION,
     "stop_on_error": EDITION,
+    "await_work": Tested("handlers/test_unawaited.py:test_the_job_can_turn_the_wait_off"),
     "exact_integers": Tested("handlers/test_functions.py:test_edition_2027_has_exact_integers"),
     "expect_reboot": Tested(REBOOT),
     "watched": Tested("StateMachineTests/WatchedJobTests.swift:clusterStartsAWatchedJobByNoRoute"),

@@ -134,6 +134,10 @@ class Functions(Case):
         for case in ("js", "forever()"), ("def", "start(time.sleep, 30)"):
             self.assertEqual(outcome(self.attempt(*source(*case), timeout="4s")), CUT, case)
 
+    def test_the_job_can_turn_the_wait_off(self):
+        for case in ("js", "later(boom)"), ("def", "start(later, boom)"):
+            self.assertEqual(outcome(self.attempt(*source(*case), awaitWork=False)), IGNORED, case)
+
     def test_an_invalid_limit_is_an_error(self):
         for case in (
             ("js", "", "export const maxUnawaitedSeconds = '1m'"),

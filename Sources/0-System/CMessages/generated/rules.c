@@ -1467,6 +1467,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 8, 0},
   {65535, 0, 2, 8, 0},
   {65535, 0, 0, 8, 0},
+  {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 2, 32, 0},
@@ -2720,7 +2721,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 1, 0, 0},
-  {12, 0, 1, 2, 11},
+  {12, 0, 1, 2, 12},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2728,6 +2729,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 0, 2, 0, 0},
   {12, 0, 1, 0, 0},
   {12, 0, 1, 2, 10},
+  {12, 0, 1, 2, 11},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -4975,6 +4977,7 @@ const char *const carillon_field_names[] = {
   "started_by",
   "started_by_name",
   "max_overrun",
+  "await_work",
   NULL,
   "execution",
   "job",
@@ -6236,6 +6239,7 @@ const char *const carillon_field_names[] = {
   "order_group",
   "watched",
   "exact_integers",
+  "await_work",
   NULL,
   "name",
   "job",
@@ -7200,306 +7204,306 @@ const carillon_message_rule carillon_message_rules[] = {
   {1351, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
   {1354, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
   {1357, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1370, 95, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1465, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1486, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1491, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1494, 31, 12, 0, 0}, /* carillon.v1.Complete */
-  {1525, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1556, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1560, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1569, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1581, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1583, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1587, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1593, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
-  {1606, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1608, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1611, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1614, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1622, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1628, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1633, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1635, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1646, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1649, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1653, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1655, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1657, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1661, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1665, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1671, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1675, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1679, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1681, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1685, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1688, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1692, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1695, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1699, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1702, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1706, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1708, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1714, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1720, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1746, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1751, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1756, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1758, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1763, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1766, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
-  {1780, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
-  {1782, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1820, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1823, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1827, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1829, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1834, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1839, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1844, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1849, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1851, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1855, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1860, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1894, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1897, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1899, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1904, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1907, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1912, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1916, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1925, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1929, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1932, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1934, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1941, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1951, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1954, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1958, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1961, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {2011, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {2016, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {2020, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {2027, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2068, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2068, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2072, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2075, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2083, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2092, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2096, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2100, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2105, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2113, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2117, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2119, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2123, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2125, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2129, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2135, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2137, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2140, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2145, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2153, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2159, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2163, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2166, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2170, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2170, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2176, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2198, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2201, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2204, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2209, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2211, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2213, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2219, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2228, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2236, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2242, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2246, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2251, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2254, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2258, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2261, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2268, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2273, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2281, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2290, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2328, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2331, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2333, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2338, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2341, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2346, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2350, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2397, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2400, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2402, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2407, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2410, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2415, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2419, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2423, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2425, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2430, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2436, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2440, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2443, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2446, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2452, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2454, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2456, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2458, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2463, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2468, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2472, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2476, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2479, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2485, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2487, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2490, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2492, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2496, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2499, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2504, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2510, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2513, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2517, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2521, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2556, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2562, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2565, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2569, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2571, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2577, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2582, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2589, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2592, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2596, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2601, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2603, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2609, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2611, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2614, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2620, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2622, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2624, 102, 65535, 0, 0}, /* carillon.v1.Job */
-  {2726, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2756, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2772, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2776, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2779, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2782, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2787, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2790, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2793, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2796, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2798, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2805, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2810, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2819, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2824, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2855, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2860, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2863, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2866, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2874, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2879, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2884, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2889, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2892, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2897, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2909, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2926, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2928, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2934, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2939, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2942, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2946, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2960, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2965, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2968, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2978, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2982, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2984, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2987, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2993, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2999, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {3001, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {3003, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3006, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3011, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {3034, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3042, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3049, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3053, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3066, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3071, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3079, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3081, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3086, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3095, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3097, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3102, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3106, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3109, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3114, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3119, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3123, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3126, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3129, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3136, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3143, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3184, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3215, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3247, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3261, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3261, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3266, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3269, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3271, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3274, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3277, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3282, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3286, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3292, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3295, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3298, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3300, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3302, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3304, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3318, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3338, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3343, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3346, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3350, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3353, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3358, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3361, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3363, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3384, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3387, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3389, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3394, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3397, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3402, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3406, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3408, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3410, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3414, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3418, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3423, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3426, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3430, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3435, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3437, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3441, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3488, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3494, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3494, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3499, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3502, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1370, 96, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1466, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1487, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1492, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1495, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1526, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1557, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1561, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1570, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1582, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1584, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1588, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1594, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1607, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1609, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1612, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1615, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1623, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1629, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1634, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1636, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1647, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1650, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1654, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1656, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1658, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1662, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1666, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1672, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1676, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1680, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1682, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1686, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1689, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1693, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1696, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1700, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1703, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1707, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1709, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1715, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1721, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1747, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1752, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1757, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1759, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1764, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1767, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1781, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1783, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1821, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1824, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1828, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1830, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1835, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1840, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1845, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1850, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1852, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1856, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1861, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1895, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1898, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1900, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1905, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1908, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1913, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1917, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1926, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1930, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1933, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1935, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1942, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1952, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1955, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1959, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1962, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2012, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2017, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2021, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2028, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2069, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2069, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2073, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2076, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2084, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2093, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2097, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2101, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2106, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2114, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2118, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2120, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2124, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2126, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2130, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2136, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2138, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2141, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2146, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2154, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2160, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2164, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2167, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2171, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2171, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2177, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2199, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2202, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2205, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2210, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2212, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2214, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2220, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2229, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2237, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2243, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2247, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2252, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2255, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2259, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2262, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2269, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2274, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2282, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2291, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2329, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2332, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2334, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2339, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2342, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2347, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2351, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2398, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2401, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2403, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2408, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2411, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2416, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2420, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2424, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2426, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2431, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2437, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2441, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2444, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2447, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2453, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2455, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2457, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2459, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2464, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2469, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2473, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2477, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2480, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2486, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2488, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2491, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2493, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2497, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2500, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2505, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2511, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2514, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2518, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2522, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2557, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2563, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2566, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2570, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2572, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2578, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2583, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2590, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2593, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2597, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2602, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2604, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2610, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2612, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2615, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2621, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2623, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2625, 103, 65535, 0, 0}, /* carillon.v1.Job */
+  {2728, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2758, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2774, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2778, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2781, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2784, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2789, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2792, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2795, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2798, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2800, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2807, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2812, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2821, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2826, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2857, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2862, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2865, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2868, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2876, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2881, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2886, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2891, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2894, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2899, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2911, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2928, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2930, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2936, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2941, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2944, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2948, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2962, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2967, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2970, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2980, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2984, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2986, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2989, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2995, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {3001, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3003, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3005, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3008, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3013, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3036, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3044, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3051, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3055, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3068, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3073, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3081, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3083, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3088, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3097, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3099, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3104, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3108, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3111, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3116, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3121, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3125, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3128, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3131, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3138, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3145, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3186, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3217, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3249, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3263, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3263, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3268, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3271, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3273, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3276, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3279, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3284, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3288, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3294, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3297, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3300, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3302, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3304, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3306, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3320, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3340, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3345, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3348, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3352, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3355, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3360, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3363, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3365, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3386, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3389, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3391, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3396, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3399, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3404, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3408, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3410, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3412, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3416, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3420, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3425, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3428, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3432, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3437, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3439, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3443, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3490, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3496, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3496, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3501, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3504, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -8589,42 +8593,42 @@ const char *const carillon_field_deprecations[] = {
   [1364] = "Send all requests that have no result again. None is applied twice.",
   [1367] = "Use the results of log chunks to limit the rate of logs.",
   [1400] = "Use the member `event` of the listener's payload.",
-  [1621] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1731] = "A session does not belong to any node.",
-  [1735] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1737] = "Use `create_time` and the `worker.*` events.",
-  [1740] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1784] = "Queues have no IDs. Use `name`.",
-  [1794] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1801] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1967] = "Use `address`, which also serves clients.",
-  [1984] = "Use `log_bytes` for the size of the log.",
-  [1985] = "Use Diagnose, which compares the clocks.",
-  [1987] = "Use the node's metrics.",
+  [1622] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1732] = "A session does not belong to any node.",
+  [1736] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1738] = "Use `create_time` and the `worker.*` events.",
+  [1741] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1785] = "Queues have no IDs. Use `name`.",
+  [1795] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1802] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1968] = "Use `address`, which also serves clients.",
+  [1985] = "Use `log_bytes` for the size of the log.",
+  [1986] = "Use Diagnose, which compares the clocks.",
   [1988] = "Use the node's metrics.",
   [1989] = "Use the node's metrics.",
-  [1990] = "Use `log_bytes` for the size of the log.",
-  [2029] = "A cluster has no name. Use its ID in `cluster`.",
-  [2174] = "Use the time of the event `zones.updated`.",
-  [2195] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [3024] = "Use `Job.isolation`.",
-  [3029] = "Use `Job.labels`.",
-  [3037] = "Use `Job.description`.",
-  [3448] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3449] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3450] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3451] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3465] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3470] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3471] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3472] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3474] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3475] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3476] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3477] = "Use `retention`.",
-  [3478] = "Use `retention`.",
-  [3482] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3505] = NULL,
+  [1990] = "Use the node's metrics.",
+  [1991] = "Use `log_bytes` for the size of the log.",
+  [2030] = "A cluster has no name. Use its ID in `cluster`.",
+  [2175] = "Use the time of the event `zones.updated`.",
+  [2196] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3026] = "Use `Job.isolation`.",
+  [3031] = "Use `Job.labels`.",
+  [3039] = "Use `Job.description`.",
+  [3450] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3451] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [3452] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3453] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3467] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
+  [3472] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3473] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3474] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3476] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3477] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3478] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
+  [3479] = "Use `retention`.",
+  [3480] = "Use `retention`.",
+  [3484] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3507] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {

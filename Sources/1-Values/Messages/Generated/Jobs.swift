@@ -253,6 +253,7 @@ public struct Job: WireMessage {
   public var expectReboot: Bool = false
   public var interruptionUsesRetry: Bool?
   public var exactIntegers: Bool?
+  public var awaitWork: Bool?
   /// Run the job for each event with this name, such as `vm.created`. In a pattern, `*` matches one part,
   /// and a trailing `**` matches one or more.
   ///
@@ -321,7 +322,7 @@ public struct Job: WireMessage {
   /// field.
   public var usedBy: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, orderGroup: String = "", isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, exactIntegers: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, watched: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, orderGroup: String = "", isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], importRecord: String = "", launcher: String = "", launcherOptions: [Label] = [], reuse: Bool = false, workspace: Bool = false, edition: UInt32? = nil, stopOnError: Bool? = nil, mayMove: Bool? = nil, inheritValues: Bool? = nil, strictOutputs: Bool? = nil, repeatOnChange: Bool? = nil, cleanupScope: Job.CleanupScope = .unspecified, sshHosts: Bool? = nil, expectReboot: Bool = false, interruptionUsesRetry: Bool? = nil, exactIntegers: Bool? = nil, awaitWork: Bool? = nil, event: String = "", filter: String = "", coalesce: Bool = false, reenter: UInt32 = 0, includeParts: Bool? = nil, watched: Bool = false, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: TimeSpan? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil, warningDetails: [Warning] = [], usedBy: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -382,6 +383,7 @@ public struct Job: WireMessage {
     self.expectReboot = expectReboot
     self.interruptionUsesRetry = interruptionUsesRetry
     self.exactIntegers = exactIntegers
+    self.awaitWork = awaitWork
     self.event = event
     self.filter = filter
     self.coalesce = coalesce
@@ -1577,6 +1579,9 @@ extension Job: @unsafe ProtobufCBacked {
     if unsafe c.pointee.exact_integers_presence_case.rawValue == 101 {
       self.exactIntegers = unsafe c.pointee.exact_integers != 0
     }
+    if unsafe c.pointee.await_work_presence_case.rawValue == 102 {
+      self.awaitWork = unsafe c.pointee.await_work != 0
+    }
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
     self.coalesce = unsafe c.pointee.coalesce != 0
@@ -1828,6 +1833,10 @@ extension Job: @unsafe ProtobufCBacked {
       unsafe c.pointee.exact_integers_presence_case = .init(rawValue: 101)
       unsafe c.pointee.exact_integers = exactIntegers ? 1 : 0
     }
+    if let awaitWork {
+      unsafe c.pointee.await_work_presence_case = .init(rawValue: 102)
+      unsafe c.pointee.await_work = awaitWork ? 1 : 0
+    }
     if !event.isEmpty {
       unsafe c.pointee.event = Writing.bytes(event)
     }
@@ -1962,6 +1971,7 @@ extension Job: @unsafe ProtobufCBacked {
     writer.field("expectReboot", expectReboot)
     if let interruptionUsesRetry { writer.present("interruptionUsesRetry", interruptionUsesRetry) }
     if let exactIntegers { writer.present("exactIntegers", exactIntegers) }
+    if let awaitWork { writer.present("awaitWork", awaitWork) }
     writer.field("event", event)
     writer.field("filter", filter)
     writer.field("coalesce", coalesce)

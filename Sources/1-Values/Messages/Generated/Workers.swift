@@ -457,8 +457,10 @@ public struct Lease: WireMessage {
   /// How long the attempt may continue after the worker has sent a `stop_error` for a timed-out handler.
   /// If it is absent, the worker must not send one.
   public var maxOverrun: TimeSpan?
+  /// Whether the job has `await_work`, by its own choice or by default.
+  public var awaitWork: Bool = false
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "", maxOverrun: TimeSpan? = nil) {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: TimeSpan? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: TimeSpan? = nil, progressTimeout: TimeSpan? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: TimeSpan? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "", host: String = "", item: Bytes = [], runOutcome: Execution.State = .unspecified, run: String = "", uncountedAttempts: UInt32 = 0, maxResultBytes: UInt64 = 0, startedBy: String = "", startedByName: String = "", maxOverrun: TimeSpan? = nil, awaitWork: Bool = false) {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -506,6 +508,7 @@ public struct Lease: WireMessage {
     self.startedBy = startedBy
     self.startedByName = startedByName
     self.maxOverrun = maxOverrun
+    self.awaitWork = awaitWork
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -2648,6 +2651,7 @@ extension Lease: @unsafe ProtobufCBacked {
     if unsafe c.pointee.started_by.len > 0 { self.startedBy = try unsafe Reading.text(c.pointee.started_by, "started_by") }
     if unsafe c.pointee.started_by_name.len > 0 { self.startedByName = try unsafe Reading.text(c.pointee.started_by_name, "started_by_name") }
     if unsafe c.pointee.max_overrun != nil { self.maxOverrun = try unsafe Reading.timeout(c.pointee.max_overrun, "max_overrun") }
+    self.awaitWork = unsafe c.pointee.await_work != 0
   }
 
   @inline(never)
@@ -2787,6 +2791,7 @@ extension Lease: @unsafe ProtobufCBacked {
     if let maxOverrun {
       unsafe c.pointee.max_overrun = Writing.timeout(maxOverrun)
     }
+    unsafe c.pointee.await_work = awaitWork ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2840,6 +2845,7 @@ extension Lease: @unsafe ProtobufCBacked {
     writer.field("startedBy", startedBy)
     writer.field("startedByName", startedByName)
     writer.field("maxOverrun", maxOverrun)
+    writer.field("awaitWork", awaitWork)
     writer.endObject()
   }
 }

@@ -1283,6 +1283,7 @@ extension Comments {
     carillon.v1.Job The definition of a command, handler or flow, with the rules for running it.	An execution keeps the version of the job that it was created with, with two exceptions: waiting executions follow a change of the placement, and waiting executions of a module's job follow the newest version. Neither exception applies once a run is fixed, which happens when it is approved or when its first step, host or child can start.
     carillon.v1.Job.approval Make each execution wait until somebody with this role approves it.
     carillon.v1.Job.at_boot Run once on each eligible host after the host has booted, like `@reboot` in cron.
+    carillon.v1.Job.await_work Wait up to ten seconds for work that a handler has not awaited, and fail the attempt if it fails. Default: true in edition 2027, and for the function of a module.
     carillon.v1.Job.bundle Output only. The hash of the bundle that new executions use.
     carillon.v1.Job.child_policy What happens when a step, a child execution or one host's part of a multi-host run does not succeed. Default: `continue` for a job that runs on multiple hosts, otherwise `fail-parent`.
     carillon.v1.Job.cleanup_scope What a step with `when: failure` belongs to. Default: `run` in edition 2027.
@@ -1493,6 +1494,7 @@ extension Comments {
     carillon.v1.Launch.shared_workspace The workspace of the attempt's run. If it is absent although `workspace` is set, the attempt gets an empty directory of its own.
     carillon.v1.Lease The right to run one attempt of an execution, with everything that the worker needs to run it.
     carillon.v1.Lease.attempt The number of this attempt, counting from 1.
+    carillon.v1.Lease.await_work Whether the job has `await_work`, by its own choice or by default.
     carillon.v1.Lease.bundle The hash of the bundle that contains the handler.
     carillon.v1.Lease.children The results of the execution's children and of the steps that it needs. The lease holds at most 100 results or 256 KiB.
     carillon.v1.Lease.children_page_token Set if `children` is incomplete. Pass it to ListChildResults to get the remaining results.

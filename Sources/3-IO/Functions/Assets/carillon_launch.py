@@ -304,6 +304,8 @@ def run(root: str, file: str, name: str) -> None:
     module = load(root, file)
     function = find(module, file, name)
     seconds = getattr(module, "MAX_UNAWAITED_SECONDS", 10)
+    if os.environ.get("CARILLON_AWAIT_WORK") == "0":
+        seconds = 0
     if not (isinstance(seconds, (int, float)) and seconds >= 0):
         raise SourceError(f"{file}:1: MAX_UNAWAITED_SECONDS must be 0 or more, not {seconds!r}")
     location = location_of(function, file)

@@ -119,7 +119,7 @@ async function load() {
     : await importFile(path.join(root, file)).catch(retryAsModule);
   const setting = (key) => exported[key] ?? exported.default?.[key];
   integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
-  maxUnawaitedSeconds = setting("maxUnawaitedSeconds") ?? 10;
+  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (setting("maxUnawaitedSeconds") ?? 10);
   if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
     throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
   }

@@ -1261,6 +1261,8 @@ def run(root: str, file: str, name: str) -> None:
     module = load(root, file)
     function = find(module, file, name)
     seconds = getattr(module, "MAX_UNAWAITED_SECONDS", 10)
+    if os.environ.get("CARILLON_AWAIT_WORK") == "0":
+        seconds = 0
     if not (isinstance(seconds, (int, float)) and seconds >= 0):
         raise SourceError(f"{file}:1: MAX_UNAWAITED_SECONDS must be 0 or more, not {seconds!r}")
     location = location_of(function, file)
@@ -1547,6 +1549,10 @@ def fork_for_each_attempt(paths: list[str]) -> bool:
     for descriptor in (CALLS, REPLIES, VARIABLES):
         os.close(descriptor)
     return is_first
+
+"""###),
+("carillon_tasks.py", ###"""
+"""Stub."""
 
 """###),
 ("carillon_unawaited.py", ###"""
@@ -2483,7 +2489,7 @@ async function load() {
     : await importFile(path.join(root, file)).catch(retryAsModule);
   const setting = (key) => exported[key] ?? exported.default?.[key];
   integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
-  maxUnawaitedSeconds = setting("maxUnawaitedSeconds") ?? 10;
+  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (setting("maxUnawaitedSeconds") ?? 10);
   if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
     throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
   }

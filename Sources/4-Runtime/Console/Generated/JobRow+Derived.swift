@@ -121,6 +121,7 @@ extension FormRow<Job> {
     case "expect_reboot": checkbox(for: info, \.expectReboot)
     case "interruption_uses_retry": optionalCheckbox(for: info, \.interruptionUsesRetry)
     case "exact_integers": optionalCheckbox(for: info, \.exactIntegers)
+    case "await_work": optionalCheckbox(for: info, \.awaitWork)
     case "event": text(for: info, \.event)
     case "filter": text(for: info, \.filter)
     case "coalesce": checkbox(for: info, \.coalesce)

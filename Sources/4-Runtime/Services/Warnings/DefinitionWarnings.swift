@@ -66,6 +66,7 @@ struct DefinitionWarnings {
       ("strictOutputs", job.strictOutputs), ("repeatOnChange", job.repeatOnChange),
     ].map { ($0, $1 != nil && job.steps.isEmpty, "the job has no steps") } + [
       ("stopOnError", job.stopOnError != nil && !job.runsCommands, "the job has no command"),
+      ("awaitWork", job.awaitWork != nil && job.handler.isEmpty, "the job has no handler"),
       (
         "exactIntegers", job.exactIntegers != nil && !job.runsJavaScript,
         "the handler is not a JavaScript or TypeScript function of a module"

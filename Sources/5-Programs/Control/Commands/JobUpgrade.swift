@@ -33,6 +33,7 @@ struct JobUpgrade: ClusterCommand {
     "sshHosts": "all hosts, or a selector that only excludes, includes the SSH hosts",
     "interruptionUsesRetry": "an interrupted launcher is repeated without using a retry",
     "exactIntegers": "the function receives integers beyond 2^53 as bigints",
+    "awaitWork": "an attempt waits for unawaited work, and fails with it",
     "spread": "it stays on the run's host, unless its job chooses its own workers",
     "shareWorkspace": "a sub-flow has its own workspace",
     "retryScope": "retries apply to a sub-flow as a whole",
@@ -77,7 +78,7 @@ struct JobUpgrade: ClusterCommand {
   /// Names the definition whose next deployment would undo a change in the cluster.
   static func source(of job: Job, in stored: StoredJobs) -> String? {
     if stored.declared.contains(job.name) { return "the manifest of module \(job.module)" }
-    if job.labels.contains(where: { $0.key == "set-by-code" }) { return "a program's code" }
+    if job.isSetByCode { return "a program's code" }
     return job.owner.isEmpty ? nil : "the files of owner \(job.owner)"
   }
 

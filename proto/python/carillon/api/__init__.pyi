@@ -2949,6 +2949,7 @@ class Lease(_Message):
     started_by: _b.str
     started_by_name: _b.str
     max_overrun: _duration.Duration
+    await_work: _b.bool
     def __init__(_self, *,
         execution: _b.str | None = ...,
         token: _b.int | None = ...,
@@ -2998,6 +2999,7 @@ class Lease(_Message):
         started_by: _b.str | None = ...,
         started_by_name: _b.str | None = ...,
         max_overrun: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        await_work: _b.bool | None = ...,
     ) -> None: ...
 class ChildResult(_Message):
     execution: _b.str
@@ -5373,6 +5375,7 @@ class Job(_Message):
     expect_reboot: _b.bool
     interruption_uses_retry: _b.bool
     exact_integers: _b.bool
+    await_work: _b.bool
     event: _b.str
     filter: _b.str
     coalesce: _b.bool
@@ -5463,6 +5466,7 @@ class Job(_Message):
         expect_reboot: _b.bool | None = ...,
         interruption_uses_retry: _b.bool | None = ...,
         exact_integers: _b.bool | None = ...,
+        await_work: _b.bool | None = ...,
         event: _b.str | None = ...,
         filter: _b.str | None = ...,
         coalesce: _b.bool | None = ...,

@@ -71,6 +71,7 @@ JobKeywords = _t.TypedDict("JobKeywords", {
     "expect_reboot": "bool | None",
     "interruption_uses_retry": "bool | None",
     "exact_integers": "bool | None",
+    "await_work": "bool | None",
     "event": "str | None",
     "filter": "str | None",
     "coalesce": "bool | None",

@@ -11,6 +11,7 @@ extension FieldTable<Job> {
     row("strict_outputs", \.strictOutputs, "strictOutputs", .optional(.flag), since: .v12),
     row("repeat_on_change", \.repeatOnChange, "repeatOnChange", .optional(.flag), since: .v12),
     row("ssh_hosts", \.sshHosts, "sshHosts", .optional(.flag), since: .v12),
+    row("await_work", \.awaitWork, "awaitWork", .optional(.flag), since: .v12),
     row("exact_integers", \.exactIntegers, "exactIntegers", .optional(.flag), since: .v12),
     row(
       "interruption_uses_retry", \.interruptionUsesRetry, "interruptionUsesRetry", .optional(.flag),

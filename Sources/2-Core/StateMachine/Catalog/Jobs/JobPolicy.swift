@@ -19,6 +19,7 @@ public struct JobPolicy: Hashable, Sendable {
   var isWatched = false
   /// Whether an application has declared the job and its handler through a library.
   var isSetByCode = false
+  var awaitsWork = false
   var orderGroup = ""
   var usesLauncher = false
   var hasStepLaunchers = false
@@ -41,7 +42,8 @@ public struct JobPolicy: Hashable, Sendable {
     masking = job.masking
     isImported = !job.importRecord.isEmpty
     isWatched = job.watched
-    isSetByCode = !job.handler.isEmpty && job.labels.contains { $0.key == "set-by-code" }
+    isSetByCode = !job.handler.isEmpty && job.isSetByCode
+    awaitsWork = !job.handler.isEmpty && job.withEditionDefaults.awaitWork == true
     orderGroup = job.orderGroup
     usesLauncher = !job.launcher.isEmpty
     hasStepLaunchers = job.steps.contains { !$0.launcher.isEmpty }

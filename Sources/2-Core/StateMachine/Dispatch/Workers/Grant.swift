@@ -40,6 +40,7 @@ public struct Grant: Hashable, Sendable {
   public var logLimit: UInt64 = 0
   public var withoutContact = TimeSpan.zero
   var maxOverrun = TimeSpan.zero
+  var awaitsWork = false
   var collectsOutputs = false
   var isOutsideWorkspace = false
   var inheritedValues: [InheritedValues] = []

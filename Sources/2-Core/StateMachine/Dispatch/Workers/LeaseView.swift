@@ -38,6 +38,7 @@ extension Rendering {
     lease.handlerPath = grant.module.isEmpty ? "" : grant.handler
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.maxOverrun > .zero { lease.maxOverrun = grant.maxOverrun }
+    lease.awaitWork = grant.awaitsWork
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
       lease.describeProcess(of: job)
@@ -130,6 +131,9 @@ extension Lease {
     (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
     if job.runsJavaScript, job.withEditionDefaults.exactIntegers == true {
       launch.orEmpty.environment.append(Label("CARILLON_EXACT_INTEGERS", "1"))
+    }
+    if job.awaitWork == false, !job.runtime.isEmpty {
+      launch.orEmpty.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
     }
     // Every worker and launcher passes the command on. A prefix on the first line keeps the line numbers.
     if job.hasShellLines, job.withEditionDefaults.stopOnError == true {

@@ -132,6 +132,8 @@ extension StateMachine {
     grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
     grant.withoutContact = jobs[version: version].definition.policy.withoutContact
     grant.maxOverrun = maxOverrun(of: slot)
+    grant.awaitsWork =
+      jobs[version: version].definition.policy.awaitsWork && self.version.follows(.overruns)
     if grant.attempt > 1 {
       grant.uncounted = UInt16(clamping: grant.attempt - 1 - Int(executions[slot].used))
     }

@@ -406,7 +406,7 @@ const ProtobufCEnumDescriptor carillon__v1__job__cleanup_scope__descriptor =
   carillon__v1__job__cleanup_scope__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[89] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[90] =
 {
   {
     "name",
@@ -1476,10 +1476,23 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[89] =
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "await_work",
+    102,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__Job, await_work_presence_case),
+    offsetof(Carillon__V1__Job, await_work),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
   55,   /* field[55] = at_boot */
+  89,   /* field[89] = await_work */
   43,   /* field[43] = bundle */
   32,   /* field[32] = child_policy */
   77,   /* field[77] = cleanup_scope */
@@ -1574,7 +1587,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[4 + 1] =
   { 72, 67 },
   { 80, 71 },
   { 99, 86 },
-  { 0, 89 }
+  { 0, 90 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1584,7 +1597,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  89,
+  90,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   4,  carillon__v1__job__number_ranges,

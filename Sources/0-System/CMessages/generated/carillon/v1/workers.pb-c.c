@@ -1902,7 +1902,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[49] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[50] =
 {
   {
     "execution",
@@ -2492,9 +2492,22 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[49]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "await_work",
+    95,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, await_work),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
+  49,   /* field[49] = await_work */
   10,   /* field[10] = bundle */
   31,   /* field[31] = children */
   38,   /* field[38] = children_page_token */
@@ -2551,7 +2564,7 @@ static const ProtobufCIntRange carillon__v1__lease__number_ranges[5 + 1] =
   { 60, 42 },
   { 70, 43 },
   { 90, 44 },
-  { 0, 49 }
+  { 0, 50 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -2561,7 +2574,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  49,
+  50,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   5,  carillon__v1__lease__number_ranges,

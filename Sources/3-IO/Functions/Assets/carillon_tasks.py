@@ -1,0 +1,1 @@
+../../../../proto/python/carillon/_unawaited.py
