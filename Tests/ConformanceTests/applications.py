@@ -16,7 +16,8 @@ from rest_api import API
 PYTHON = """
 import asyncio, json, threading, time
 
-async def fail():
+async def fail(seconds=0):
+    await asyncio.sleep(seconds)
     1 / 0
 
 def begin(c, p):

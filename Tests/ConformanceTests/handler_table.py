@@ -47,7 +47,7 @@ OMITTED = Outcome(warns=True)
 TIMED_OUT = Outcome("TIMEOUT", calls=2)
 SHORT = {"timeout": "2s", "killGrace": "100ms"}
 KILLED = MODULES, TIMED_OUT, "a module's function has its own process, which is killed"
-SHARED = "the application's process outlives the attempt, so the work goes on"
+SHARED = "the application's process outlives the attempt, so the thread goes on"
 
 ROWS = [
     Row("value", "return {'a': [1, None, 'é']}", "return { a: [1, null, 'é'] }", Outcome(result={"a": [1, None, "é"]})),
@@ -79,8 +79,18 @@ ROWS = [
     ),
     Row("second-parameter", None, "setTimeout(() => finish(), 50)", RETRIED, parameters="c, finish"),
     Row(
-        "unawaited", "threading.Thread(target=work, args=[2]).start()", "work(2)", Outcome(finished=1),
+        "unawaited-thread", "threading.Thread(target=work, args=[2]).start()", None, Outcome(finished=1),
         differs=(LIBRARIES, Outcome(), SHARED),
+    ),
+    Row("unawaited", "asyncio.create_task(asyncio.to_thread(work, 0.3)); await asyncio.sleep(0)", "work(0.3)", Outcome(finished=1)),
+    Row("unawaited-late-exception", "asyncio.gather(fail(0.2)); await asyncio.sleep(0)", "[1].forEach(async () => (await sleep(200)).a)", RETRIED),
+    Row("never-awaited", "fail()", None, RETRIED),
+    Row(
+        "unawaited-and-allowed", "asyncio.create_task(fail(0.2)); await asyncio.sleep(0)", "sleep(200).then(() => null.a)",
+        Outcome(), {"awaitWork": False},
+    ),
+    Row(
+        "outlasts-in-a-thread", "await asyncio.to_thread(work, 3)", None, replace(TIMED_OUT, finished=2), SHORT, KILLED,
     ),
     Row(
         "outlasts-its-timeout", "work(3.5); return 1", "await work(3.5); return 1", Outcome(result=1, finished=1),

@@ -121,7 +121,7 @@ class Errors(ProjectCase):
             @task
             def infinite():
                 return [float("inf")]
-            @job(retries=0)
+            @job(retries=0, await_work=True)
             @task
             async def forgetful():
                 async def fail():

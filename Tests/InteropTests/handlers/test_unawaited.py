@@ -39,6 +39,7 @@ pool = ThreadPoolExecutor(2)
     return 1
 """
 DONE, FAILS, IGNORED, CUT = "is finished", "fails the attempt", "is ignored", "is cut off"
+NEVER = "coroutine 'soon' was never awaited, so it has not run: await it"
 # The language, the outcome, the function's body, and optionally the top level of its file.
 CASES = [
     ("js", DONE, "[1].forEach(async () => later(mark))"),
@@ -76,6 +77,11 @@ CASES = [
     ("def", FAILS, "start(boom); time.sleep(0.1)"),
     ("async def", FAILS, "asyncio.create_task(soon(boom))"),
     ("async def", FAILS, "asyncio.create_task(soon(boom)); await asyncio.sleep(0.4)"),
+    ("async def", FAILS, "asyncio.gather(soon(boom))"),
+    ("async def", FAILS, "asyncio.get_running_loop().run_in_executor(None, boom)"),
+    ("async def", NEVER, "soon(mark)"),
+    ("def", NEVER, "soon(mark)"),
+    ("async def", IGNORED, "await next(iter(asyncio.as_completed([asyncio.sleep(0), soon(boom)])))"),
     ("def", IGNORED, "pool.submit(int).result()"),
     ("def", IGNORED, "pool.submit(boom).exception(); wait([pool.submit(boom)]); start(boom).join()"),
     ("def", IGNORED, "with pool: pool.submit(later, boom)"),

@@ -189,8 +189,12 @@ class Attempts(unittest.TestCase):
 
         for function, error in (last, "forgotten"), (earlier, "forgotten"), (handled, ""):
             self.seen.clear()
-            self.assertEqual(self.perform(function).fail.error, error)
+            self.assertTrue(self.perform(function).HasField("complete"))
+            self.assertEqual(self.perform(function, await_work=True).fail.error, error)
             self.assertEqual(self.seen, ["rollback", error] if error else [])
+            self.assertTrue(
+                error or not self.attempt.log, "a handler must not wait for its own task"
+            )
 
     def test_a_task_that_fails_after_the_report_is_logged(self):
         release = threading.Event()
@@ -218,7 +222,9 @@ class Attempts(unittest.TestCase):
         overrun = {"seconds": 9}
         self.perform(lambda c: 1, max_overrun=overrun)
         self.assertIsNone(self.attempt.overriding_stop(has_completed=True))
-        end = self.perform(lambda c: self.stop("TIMEOUT", "rolled back"), max_overrun=overrun)
+        end = self.perform(lambda c: self.stop("TIMEOUT", "late"), max_overrun=overrun)
+        self.assertTrue(end.HasField("complete") and not self.seen)
+        end = self.perform(lambda c: self.stop("TIMEOUT", "rolled back"))
         self.assertIs(self.attempt.overriding_stop(has_completed=False), end)
         self.assertEqual(self.seen, ["rolled back"])
 

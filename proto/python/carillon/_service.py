@@ -15,7 +15,7 @@ from typing import Any, Generic, TypeVar
 from ._calls import T
 from ._values import Seconds, to_seconds
 from ._work import signals
-from ._work.coroutines import Coroutines, check_tasks
+from ._work.coroutines import Coroutines, finish_work
 
 Argument = TypeVar("Argument")
 Hook = Callable[[Argument], contextlib.AbstractContextManager[Any]]
@@ -185,7 +185,7 @@ class Service(abc.ABC, Generic[Argument]):
                 await hooks.enter_async_context(hook(argument))
             try:
                 value = await awaitable
-                await check_tasks()  # The hooks must see a forgotten task's exception.
+                await finish_work()  # The hooks must see a forgotten task's exception.
                 return value
             except BaseException as error:
                 failure = error

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
     from dataclasses import dataclass, field
     from datetime import datetime, timedelta
     from functools import cached_property
-    from typing import Any, Callable, Generic, TypeVar
+    from typing import Any, Callable, Generic, TypeVar, Union
     from uuid import UUID
 
     import typing_extensions
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     Payload = typing_extensions.TypeVar("Payload", default=Any)
     Config = typing_extensions.TypeVar("Config", default=Any)
     T = TypeVar("T")
+    Seconds = Union[float, timedelta, str]
 else:
     # These stand in for the imports above. `_finish_dataclasses` applies the real ones.
     Payload = Config = None
@@ -243,7 +244,7 @@ class Context(Generic[Payload, Config]):
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float | str | timedelta) -> None:
+    def retry_after(self, seconds: Seconds) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -251,11 +252,11 @@ class Context(Generic[Payload, Config]):
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float | str | timedelta) -> None:
+    def snooze(self, seconds: Seconds) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float | str | timedelta, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: Seconds, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".

@@ -81,7 +81,7 @@ class ReservedModules:
 class WorkModules:
     """Has carillon_unawaited.py watch the modules that start work, once the function imports them."""
 
-    NAMES = "threading", "subprocess", "concurrent.futures._base"
+    NAMES = "warnings", "threading", "subprocess", "concurrent.futures._base"
 
     @classmethod
     def watch(cls) -> None:
@@ -275,7 +275,7 @@ def wait(awaitable: Any, context: Context, seconds: float) -> Any:
 
         asyncio.get_running_loop().add_signal_handler(_signal.SIGTERM, cancel)
         if seconds:
-            __import__("carillon_unawaited").watch_tasks(asyncio)
+            __import__("carillon_tasks").watch_loop(asyncio.get_running_loop())
         value = await task
         for pause in pauses_for_work(context, seconds):
             await asyncio.sleep(pause)
@@ -407,7 +407,11 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
         # The function may have used up its file descriptors.
         return str(error) or repr(error), f"{error!r}\n"
     trace = error.__traceback__
-    while trace and trace.tb_frame.f_globals.get("__name__") in (__name__, "carillon_unawaited"):
+    while trace and trace.tb_frame.f_globals.get("__name__") in (
+        __name__,
+        "carillon_unawaited",
+        "carillon_tasks",
+    ):
         trace = trace.tb_next
     details = "".join(traceback.format_exception(type(error), error, trace))
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details

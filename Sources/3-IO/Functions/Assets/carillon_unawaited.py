@@ -9,6 +9,8 @@ from __future__ import annotations
 import sys
 import time
 
+import carillon_tasks
+
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -23,6 +25,7 @@ _running: dict[Any, Callable[[], object]] = {}
 #: Each exception, with the objects through which the function could have waited for it.
 _failures: list[tuple[BaseException, tuple[Any, ...]]] = []
 _limit = 64
+tasks = carillon_tasks.Work(True)
 
 
 def _add(work: Any, has_ended: Callable[[], object]) -> None:
@@ -36,7 +39,7 @@ def _count_running() -> int:
     for work, has_ended in _running.copy().items():
         if hasattr(work, AWAITED) or has_ended():
             _running.pop(work, None)
-    return len(_running)
+    return len(_running) + tasks.is_busy
 
 
 def _add_failure(error: BaseException, *owners: Any) -> None:
@@ -49,10 +52,7 @@ def _add_failure(error: BaseException, *owners: Any) -> None:
 
 
 def _is_unnoticed(owners: Iterable[Any]) -> bool:
-    return not any(
-        hasattr(one, AWAITED) or hasattr(one, HANDLED) or not getattr(one, "_log_traceback", True)
-        for one in owners
-    )
+    return not any(hasattr(one, AWAITED) or hasattr(one, HANDLED) for one in owners)
 
 
 def _wrap(owner: Any, name: str, before: Any = None, after: Any = None) -> None:
@@ -76,12 +76,9 @@ def _marker(mark: str) -> Callable[..., None]:
     return lambda work, *_, **__: setattr(work, mark, True)
 
 
-def _mark_all(works: Iterable[Any], *_: Any) -> None:
+def _mark_all(works: Iterable[Any]) -> None:
     for work in works:
-        try:
-            setattr(work, AWAITED, True)
-        except AttributeError:
-            pass  # Another library's future is not recorded here.
+        setattr(work, AWAITED, True)
 
 
 def _watch_threads(threading: Any) -> None:
@@ -136,27 +133,10 @@ def _watch_processes(subprocess: Any) -> None:
 
 def watch(module: Any) -> None:
     """Starts to record the work of one of the modules in `carillon_launch.WorkModules`."""
+    carillon_tasks.current.set(tasks)
     watchers = {"threading": _watch_threads, "subprocess": _watch_processes}
+    watchers["warnings"] = carillon_tasks.watch_coroutines
     watchers.get(module.__name__, _watch_futures)(module)
-
-
-def watch_tasks(asyncio: Any) -> None:
-    """Starts to record the tasks of the running loop."""
-
-    def ended(task: Any) -> None:
-        # `exception()` would count as retrieving it.
-        if task._log_traceback:
-            _add_failure(task._exception, task)
-        _running.pop(task, None)
-
-    def create(loop: Any, coroutine: Any, **options: Any) -> Any:
-        task = asyncio.Task(coroutine, loop=loop, **options)
-        _add(task, lambda: False)
-        task.add_done_callback(ended)
-        return task
-
-    asyncio.get_running_loop().set_task_factory(create)
-    _wrap(asyncio.tasks, "_wait", _mark_all)
 
 
 def has_work() -> bool:
@@ -170,12 +150,14 @@ def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
         yield 0.005
     is_unfinished = _count_running()
     _running.clear()
+    tasks.check()
+    tasks.close()
     for error, owners in _failures.copy():
         if _is_unnoticed(owners):
             raise error
     if is_unfinished and not is_stopped():
         text = (
-            "warning: the function has returned, but some of its work has not ended in time: wait for "
-            "it, or set MAX_UNAWAITED_SECONDS in the file (0 ends such work at once)"
+            f"{carillon_tasks.UNFINISHED}: wait for it, or set MAX_UNAWAITED_SECONDS in the file "
+            "(0 ends such work at once)"
         )
         print(text, file=sys.stderr, flush=True)

@@ -171,7 +171,7 @@ if TYPE_CHECKING:
     from dataclasses import dataclass, field
     from datetime import datetime, timedelta
     from functools import cached_property
-    from typing import Any, Callable, Generic, TypeVar
+    from typing import Any, Callable, Generic, TypeVar, Union
     from uuid import UUID
 
     import typing_extensions
@@ -179,6 +179,7 @@ if TYPE_CHECKING:
     Payload = typing_extensions.TypeVar("Payload", default=Any)
     Config = typing_extensions.TypeVar("Config", default=Any)
     T = TypeVar("T")
+    Seconds = Union[float, timedelta, str]
 else:
     # These stand in for the imports above. `_finish_dataclasses` applies the real ones.
     Payload = Config = None
@@ -391,7 +392,7 @@ class Context(Generic[Payload, Config]):
         except (TypeError, ValueError) as error:
             raise TypeError(f"the payload of {name} is not JSON serializable: {error}") from None
 
-    def retry_after(self, seconds: float | str | timedelta) -> None:
+    def retry_after(self, seconds: Seconds) -> None:
         """If this attempt fails, delays the next attempt by at least `seconds`."""
         _report({"retry_after": seconds})
 
@@ -399,11 +400,11 @@ class Context(Generic[Payload, Config]):
         """If this attempt fails, prevents any further attempt."""
         _report({"final": True})
 
-    def snooze(self, seconds: float | str | timedelta) -> None:
+    def snooze(self, seconds: Seconds) -> None:
         """Runs the execution again after `seconds`. This does not count toward the retry limit."""
         _report({"snooze": seconds})
 
-    def hold(self, seconds: float | str | timedelta, scope: str = "key", name: str = "") -> None:
+    def hold(self, seconds: Seconds, scope: str = "key", name: str = "") -> None:
         """Like `snooze`, but also prevents other executions in `scope` from starting meanwhile.
 
         `scope` is "key", "job", "queue" or "pool".
@@ -1038,7 +1039,7 @@ class ReservedModules:
 class WorkModules:
     """Has carillon_unawaited.py watch the modules that start work, once the function imports them."""
 
-    NAMES = "threading", "subprocess", "concurrent.futures._base"
+    NAMES = "warnings", "threading", "subprocess", "concurrent.futures._base"
 
     @classmethod
     def watch(cls) -> None:
@@ -1232,7 +1233,7 @@ def wait(awaitable: Any, context: Context, seconds: float) -> Any:
 
         asyncio.get_running_loop().add_signal_handler(_signal.SIGTERM, cancel)
         if seconds:
-            __import__("carillon_unawaited").watch_tasks(asyncio)
+            __import__("carillon_tasks").watch_loop(asyncio.get_running_loop())
         value = await task
         for pause in pauses_for_work(context, seconds):
             await asyncio.sleep(pause)
@@ -1364,7 +1365,11 @@ def explain(error: BaseException, root: str, file: str) -> tuple[str, str]:
         # The function may have used up its file descriptors.
         return str(error) or repr(error), f"{error!r}\n"
     trace = error.__traceback__
-    while trace and trace.tb_frame.f_globals.get("__name__") in (__name__, "carillon_unawaited"):
+    while trace and trace.tb_frame.f_globals.get("__name__") in (
+        __name__,
+        "carillon_unawaited",
+        "carillon_tasks",
+    ):
         trace = trace.tb_next
     details = "".join(traceback.format_exception(type(error), error, trace))
     return describe(error, root, file), f"{error}\n" if isinstance(error, SourceError) else details
@@ -1552,7 +1557,178 @@ def fork_for_each_attempt(paths: list[str]) -> bool:
 
 """###),
 ("carillon_tasks.py", ###"""
-"""Stub."""
+"""Finds the asyncio work that a handler has started without awaiting it.
+
+The functions of modules use this file too, as `carillon_tasks`. It must therefore run on Python 3.8,
+import nothing from the library, and import asyncio only for a coroutine.
+"""
+
+from __future__ import annotations
+
+import contextvars
+import gc
+import sys
+import time
+
+TYPE_CHECKING = False
+if TYPE_CHECKING:
+    from collections.abc import Callable
+    from typing import Any
+
+MAX_SECONDS = 10
+UNFINISHED = "warning: the handler has returned, but some of its work has not ended in time"
+_MAX_FAILURES = 100
+
+current: contextvars.ContextVar[Work | None] = contextvars.ContextVar("carillon_work", default=None)
+_task_class: Any = None
+_is_collecting = False
+
+
+class Work:
+    """The tasks, executor calls and coroutines that one call of a handler has started."""
+
+    def __init__(
+        self,
+        is_awaited: bool,
+        deadline: float = float("inf"),
+        warn: Callable[[str], object] = print,
+    ) -> None:
+        """`deadline` is a time of `time.monotonic`. Without `is_awaited`, the work is only recorded."""
+        self.is_awaited, self._deadline, self._warn = is_awaited, deadline, warn
+        self.is_open = True
+        self.futures: set[Any] = set()
+        #: Has one item for each call that is running in an executor's thread.
+        self.threads: list[None] = []
+        self.never_awaited = ""
+        self._failed: list[Any] = []
+
+    def add(self, future: Any) -> None:
+        if self.is_open and future not in self.futures:
+            self.futures.add(future)
+            future.add_done_callback(self._ended)
+
+    def _ended(self, future: Any) -> None:
+        # `gather` and `shield` move the exception to their own future, which may be forgotten too.
+        for cell in getattr(future, "carillon_cells", ()):
+            try:
+                if hasattr(cell.cell_contents, "_log_traceback"):
+                    self.add(cell.cell_contents)
+            except ValueError:
+                pass  # The variable is not set.
+        self.futures.discard(future)
+        if self.is_open and self.is_awaited and _has_unseen_exception(future):
+            self._failed = [*filter(_has_unseen_exception, self._failed), future][:_MAX_FAILURES]
+
+    @property
+    def is_busy(self) -> bool:
+        return not all(hasattr(one, "carillon_waited") for one in self.futures)
+
+    def check(self) -> None:
+        """Raises the exception of work that has failed, or has never started."""
+        if not self.is_awaited:
+            return
+        for future in filter(_has_unseen_exception, self._failed):
+            future.result()
+        if self.never_awaited:
+            raise RuntimeError(self.never_awaited)
+
+    async def finish(self) -> None:
+        """Waits for the work, but never so long that the attempt times out. Then calls `check`."""
+        self._deadline = min(self._deadline, time.monotonic() + MAX_SECONDS + 1)
+        while self.is_awaited and self.is_busy:
+            is_late = time.monotonic() >= self._deadline - 1
+            await sys.modules["asyncio"].sleep(0.002)
+            if is_late and self.is_busy:
+                self._warn(f"{UNFINISHED}: await it, or set await_work=False on the job\n")
+                for future in self.futures:
+                    future.carillon_waited = True
+        self.check()
+
+    def close(self) -> None:
+        """Leaves any further exceptions to asyncio, which logs them when their tasks are freed."""
+        self.is_open, self._failed = False, []
+        self.futures.clear()
+
+
+def _has_unseen_exception(future: Any) -> bool:
+    # asyncio has no public way to ask this, and `exception()` itself marks the exception as seen.
+    return getattr(future, "_log_traceback", False) and not hasattr(future, "carillon_waited")
+
+
+def _open_work() -> Work | None:
+    work = current.get()
+    return work if work and work.is_open else None
+
+
+def _create_task(loop: Any, coroutine: Any, **options: Any) -> Any:
+    global _task_class
+    base = sys.modules["asyncio"].Task
+    if not (work := _open_work()):
+        return base(coroutine, loop=loop, **options)
+
+    def add_done_callback(task: Any, callback: Any, **options: Any) -> None:
+        if getattr(callback, "__module__", "") == "asyncio.tasks":
+            if callback.__qualname__.startswith(("gather", "shield")):
+                task.carillon_cells = callback.__closure__ or ()
+            else:
+                task.carillon_waited = True  # The caller of `wait` may ignore a task on purpose.
+        base.add_done_callback(task, callback, **options)
+
+    _task_class = _task_class or type("Task", (base,), {"add_done_callback": add_done_callback})
+    task = _task_class(coroutine, loop=loop, **options)
+    work.add(task)
+    return task
+
+
+def watch_loop(loop: Any) -> None:
+    """Starts to record the loop's work. Libraries recognize some task factories, so another one stays."""
+    if loop.get_task_factory() is not None:
+        return
+    loop.set_task_factory(_create_task)
+    original = loop.run_in_executor
+
+    def run_in_executor(executor: Any, function: Any, *arguments: Any) -> Any:
+        if not (work := _open_work()):
+            return original(executor, function, *arguments)
+
+        def counted(*arguments: Any) -> Any:
+            work.threads.append(None)
+            try:
+                return function(*arguments)
+            finally:
+                work.threads.pop()
+
+        # A pool of processes could not pickle the wrapper.
+        is_thread = executor is None or type(executor).__name__ == "ThreadPoolExecutor"
+        future = original(executor, counted if is_thread else function, *arguments)
+        work.add(future)
+        return future
+
+    if hasattr(loop, "__dict__"):
+        loop.run_in_executor = run_in_executor
+
+
+def watch_coroutines(warnings: Any) -> None:
+    """Starts to record the coroutines that are dropped before they have started."""
+    original: Any = getattr(warnings, "_warn_unawaited_coroutine", None)
+    if getattr(original, "__module__", __name__) == __name__:
+        return
+
+    def dropped(coroutine: Any) -> None:
+        # The garbage collector may run in any handler, and free the coroutine of another.
+        if (work := _open_work()) and work.is_awaited and not _is_collecting:
+            name = coroutine.__qualname__
+            work.never_awaited = (
+                f"coroutine {name!r} was never awaited, so it has not run: await it"
+            )
+        original(coroutine)
+
+    def note_collection(phase: str, _: object) -> None:
+        global _is_collecting
+        _is_collecting = phase == "start"
+
+    warnings._warn_unawaited_coroutine = dropped
+    gc.callbacks.append(note_collection)
 
 """###),
 ("carillon_unawaited.py", ###"""
@@ -1566,6 +1742,8 @@ from __future__ import annotations
 
 import sys
 import time
+
+import carillon_tasks
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
@@ -1581,6 +1759,7 @@ _running: dict[Any, Callable[[], object]] = {}
 #: Each exception, with the objects through which the function could have waited for it.
 _failures: list[tuple[BaseException, tuple[Any, ...]]] = []
 _limit = 64
+tasks = carillon_tasks.Work(True)
 
 
 def _add(work: Any, has_ended: Callable[[], object]) -> None:
@@ -1594,7 +1773,7 @@ def _count_running() -> int:
     for work, has_ended in _running.copy().items():
         if hasattr(work, AWAITED) or has_ended():
             _running.pop(work, None)
-    return len(_running)
+    return len(_running) + tasks.is_busy
 
 
 def _add_failure(error: BaseException, *owners: Any) -> None:
@@ -1607,10 +1786,7 @@ def _add_failure(error: BaseException, *owners: Any) -> None:
 
 
 def _is_unnoticed(owners: Iterable[Any]) -> bool:
-    return not any(
-        hasattr(one, AWAITED) or hasattr(one, HANDLED) or not getattr(one, "_log_traceback", True)
-        for one in owners
-    )
+    return not any(hasattr(one, AWAITED) or hasattr(one, HANDLED) for one in owners)
 
 
 def _wrap(owner: Any, name: str, before: Any = None, after: Any = None) -> None:
@@ -1634,12 +1810,9 @@ def _marker(mark: str) -> Callable[..., None]:
     return lambda work, *_, **__: setattr(work, mark, True)
 
 
-def _mark_all(works: Iterable[Any], *_: Any) -> None:
+def _mark_all(works: Iterable[Any]) -> None:
     for work in works:
-        try:
-            setattr(work, AWAITED, True)
-        except AttributeError:
-            pass  # Another library's future is not recorded here.
+        setattr(work, AWAITED, True)
 
 
 def _watch_threads(threading: Any) -> None:
@@ -1694,27 +1867,10 @@ def _watch_processes(subprocess: Any) -> None:
 
 def watch(module: Any) -> None:
     """Starts to record the work of one of the modules in `carillon_launch.WorkModules`."""
+    carillon_tasks.current.set(tasks)
     watchers = {"threading": _watch_threads, "subprocess": _watch_processes}
+    watchers["warnings"] = carillon_tasks.watch_coroutines
     watchers.get(module.__name__, _watch_futures)(module)
-
-
-def watch_tasks(asyncio: Any) -> None:
-    """Starts to record the tasks of the running loop."""
-
-    def ended(task: Any) -> None:
-        # `exception()` would count as retrieving it.
-        if task._log_traceback:
-            _add_failure(task._exception, task)
-        _running.pop(task, None)
-
-    def create(loop: Any, coroutine: Any, **options: Any) -> Any:
-        task = asyncio.Task(coroutine, loop=loop, **options)
-        _add(task, lambda: False)
-        task.add_done_callback(ended)
-        return task
-
-    asyncio.get_running_loop().set_task_factory(create)
-    _wrap(asyncio.tasks, "_wait", _mark_all)
 
 
 def has_work() -> bool:
@@ -1728,13 +1884,15 @@ def pauses(seconds: float, is_stopped: Callable[[], bool]) -> Iterable[float]:
         yield 0.005
     is_unfinished = _count_running()
     _running.clear()
+    tasks.check()
+    tasks.close()
     for error, owners in _failures.copy():
         if _is_unnoticed(owners):
             raise error
     if is_unfinished and not is_stopped():
         text = (
-            "warning: the function has returned, but some of its work has not ended in time: wait for "
-            "it, or set MAX_UNAWAITED_SECONDS in the file (0 ends such work at once)"
+            f"{carillon_tasks.UNFINISHED}: wait for it, or set MAX_UNAWAITED_SECONDS in the file "
+            "(0 ends such work at once)"
         )
         print(text, file=sys.stderr, flush=True)
 

@@ -30,7 +30,7 @@ class Attempt:
     has_started = False
     #: Whether the handler has read its signal.
     can_notice_stop = False
-    #: Whether a hook, which may be a transaction, sees an exception if the handler is asked to stop.
+    #: Whether a hook, which may be a transaction, sees an exception if the handler is interrupted.
     may_roll_back = False
 
     # The session sets these.
@@ -91,9 +91,9 @@ class Attempt:
         stop = self.stop
         if stop is None or self.end is not None:
             return stop
-        if self.can_notice_stop or self.may_roll_back or self.cancel_task:
+        if self.can_notice_stop or self.cancel_task:
             return stop
-        is_interrupted = stop.fail.outcome == api.Attempt.INTERRUPTED
+        is_interrupted = stop.fail.outcome == api.Attempt.INTERRUPTED and not self.may_roll_back
         return None if self.may_overrun or (has_completed and is_interrupted) else stop
 
     def interrupt(self, stop: api.WorkRequest, grace_end: float) -> None:

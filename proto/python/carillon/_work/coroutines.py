@@ -6,76 +6,24 @@ import asyncio
 import contextlib
 import contextvars
 import threading
-import weakref
+import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
 from .._nodes import logger
+from .._unawaited import Work, current, watch_loop
 
 _CLOSE_SECONDS = 2
-_MAX_FAILED_TASKS = 100
 
 
-class _Tasks:
-    """The tasks that a running handler has started, directly or through other tasks."""
-
-    def __init__(self) -> None:
-        self.started: weakref.WeakSet[asyncio.Task[Any]] = weakref.WeakSet()
-        self.is_open = True
-        self._failed: list[asyncio.Task[Any]] = []
-
-    def ended(self, task: asyncio.Task[Any]) -> None:
-        if self.is_open and _has_unseen_exception(task):
-            self._failed = [*filter(_has_unseen_exception, self._failed), task][:_MAX_FAILED_TASKS]
-
-    def raise_unseen(self) -> None:
-        for task in filter(_has_unseen_exception, (*self._failed, *self.started)):
-            task.result()
-
-    def close(self) -> None:
-        """Leaves any further exceptions to asyncio, which logs them when their tasks are freed."""
-        self.is_open, self._failed = False, []
+async def finish_work() -> None:
+    """Waits for the work that the handler has not awaited, if its job asks for that."""
+    if work := current.get():
+        await work.finish()
 
 
-_tasks: contextvars.ContextVar[_Tasks] = contextvars.ContextVar("carillon_tasks")
-
-
-class _Task(asyncio.Task[Any]):
-    """Notes when it is passed to `asyncio.wait`, whose caller may ignore its exception on purpose."""
-
-    was_waited_for = False
-
-    def add_done_callback(self, callback: Any, /, **options: Any) -> None:
-        self.was_waited_for |= getattr(callback, "__module__", "") == "asyncio.tasks"
-        super().add_done_callback(callback, **options)
-
-
-def _has_unseen_exception(task: asyncio.Task[Any]) -> bool:
-    # asyncio has no public way to ask this, and `exception()` itself marks the exception as seen.
-    return getattr(task, "_log_traceback", False) and not getattr(task, "was_waited_for", False)
-
-
-def _create_task(
-    loop: asyncio.AbstractEventLoop, coroutine: Any, **options: Any
-) -> asyncio.Task[Any]:
-    if not ((tasks := _tasks.get(None)) and tasks.is_open):
-        return asyncio.Task(coroutine, loop=loop, **options)
-    task = _Task(coroutine, loop=loop, **options)
-    tasks.started.add(task)
-    task.add_done_callback(tasks.ended)
-    return task
-
-
-async def check_tasks() -> None:
-    """Raises the exception of a task that the handler has started, if nothing has awaited that task."""
-    tasks = _tasks.get()
-    if not all(task.done() for task in tasks.started):
-        await asyncio.sleep(0)  # The handler's last statement may have created the task.
-    tasks.raise_unseen()
-
-
-async def _cancel_started(which: str) -> None:
-    if tasks := [task for task in _tasks.get().started if task.cancel()]:
+async def cancel_tasks(work: Work, which: str) -> None:
+    if tasks := [one for one in work.futures if isinstance(one, asyncio.Task) and one.cancel()]:
         logger.warning("cancelling the tasks that %s left running (%d)", which, len(tasks))
         await asyncio.wait(tasks)
 
@@ -103,11 +51,11 @@ class Coroutines:
 
         `missed` is called if the coroutine has ended before any cancellation could reach it.
         """
+        work, was_cancelled = current.get() or Work(False), False
 
         async def guarded() -> tuple[Any, BaseException | None]:
             loop, task = asyncio.get_running_loop(), asyncio.current_task()
             assert task
-            was_cancelled = False
 
             def cancel_here() -> None:
                 nonlocal was_cancelled
@@ -117,29 +65,28 @@ class Coroutines:
                 with contextlib.suppress(RuntimeError):  # The loop is closed.
                     loop.call_soon_threadsafe(cancel_here)
 
-            # Libraries recognize some factories, so the program's own must stay as it is.
-            if loop.get_task_factory() is None:
-                loop.set_task_factory(_create_task)
-            _tasks.set(tasks := _Tasks())
+            watch_loop(loop)
+            current.set(work)
+            work.futures.discard(task)
             self._cancels.add(cancel)
             if started:
                 started(cancel)
             try:
                 value = await awaitable
-                await check_tasks()
+                await work.finish()
                 return value, None
             except (Exception, SystemExit, asyncio.CancelledError) as error:
                 if self._cancels_tasks:  # Otherwise they would run beside the retry.
-                    await _cancel_started("the failed handler")
+                    await cancel_tasks(work, "the failed handler")
                 # A SystemExit that left the task would end the program's loop.
                 return None, error
             finally:
-                tasks.close()
                 self._cancels.discard(cancel)
                 if missed and not was_cancelled:
                     missed()
                 if loop is not self._loop:  # `asyncio.run` would cancel them silently.
-                    await _cancel_started("the handler")
+                    await cancel_tasks(work, "the handler")
+                work.close()
 
         with self._lock:
             if self._is_closed:
@@ -149,6 +96,9 @@ class Coroutines:
             loop = self._shared_loop()
             future = asyncio.run_coroutine_threadsafe(guarded(), loop) if loop else None
         value, error = future.result() if future else asyncio.run(guarded())
+        # Cancelling `to_thread` does not stop its thread, which must not run beside a retry.
+        while was_cancelled and work.threads and not self._is_closed:
+            time.sleep(0.01)
         if error is not None:
             raise error
         return value

@@ -3,10 +3,13 @@
 from __future__ import annotations
 
 import inspect
+import math
 import os
 import traceback
+import warnings
 from collections.abc import Awaitable, Callable
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from .. import _traces, api
@@ -18,6 +21,8 @@ from .._masking import Masker
 from .._method import Method, Request, Response
 from .._nodes import Nodes
 from .._service import Service
+from .._unawaited import Work, current, watch_coroutines
+from .._values import seconds
 from . import output
 from .attempt import Attempt
 from .coroutines import Coroutines
@@ -70,7 +75,14 @@ class Runner:
                 output.with_secrets[attempt] = frozenset(secrets.values())
         attempt.may_roll_back = self.service._may_roll_back
         _traces.adopt(context.traceparent)
-        end = self._call(function, types, context, attempt)
+        deadline = attempt.start + (seconds(lease.timeout) or math.inf)
+        work = Work(lease.await_work, deadline, partial(attempt.write, stream=api.LogLine.STDERR))
+        if work.is_awaited:
+            watch_coroutines(warnings)
+        recording = current.set(work)
+        end = self._call(function, types, context, attempt, work)
+        work.close()
+        current.reset(recording)
         output.with_secrets.pop(attempt, None)
         if attempt.log:
             attempt.log.flush(is_cut=attempt.stop is not None)
@@ -81,12 +93,18 @@ class Runner:
         return attempt.log_failure() or end
 
     def _call(
-        self, function: Handler, types: tuple[Any, ...], context: Context, attempt: Attempt
+        self,
+        function: Handler,
+        types: tuple[Any, ...],
+        context: Context,
+        attempt: Attempt,
+        work: Work,
     ) -> api.WorkRequest:
         end: api.WorkRequest | None = None
 
         def finish(value: Any) -> api.WorkRequest:
             nonlocal end
+            work.check()
             # The execution may run again, so a hook must not commit the handler's work.
             stop = attempt.overriding_stop(has_completed=True)
             if stop is not None and stop.fail.outcome != api.Attempt.CANCELLED:

@@ -18,7 +18,7 @@ from django.tasks.signals import task_finished, task_started
 from django.utils import timezone
 from django.utils.json import normalize_json
 
-from .. import api
+from .. import _unawaited, api
 from .._context import Context
 from .._json import dumps_result
 from .._values import sendable
@@ -128,6 +128,8 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
     if inspect.isawaitable(value):
         # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
         value = async_to_sync(_cancellable)(value, context)
+    if work := _unawaited.current.get():
+        work.check()
     try:
         value = normalize_json(value)
         # The worker checks the result too, but only after `task_finished` has announced the outcome.
@@ -157,20 +159,20 @@ async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
         with contextlib.suppress(RuntimeError):  # The loop is closed.
             loop.call_soon_threadsafe(cancel_here)
 
-    loop.set_task_factory(coroutines._create_task)
-    coroutines._tasks.set(started := coroutines._Tasks())
+    _unawaited.watch_loop(loop)
+    work = _unawaited.current.get() or _unawaited.Work(False)
+    work.futures.discard(task)
     attempt.cancel_task = cancel
     if attempt.signal.is_set():  # Reading `context.signal` would claim that the task watches it.
         cancel()
     try:
         value = await awaitable
-        await coroutines.check_tasks()
+        await work.finish()
         return value
     finally:
-        started.close()
         if not was_cancelled:  # The coroutine has done all its work, so its outcome counts.
             attempt.cancel_task = None
-        await coroutines._cancel_started("the task")
+        await coroutines.cancel_tasks(work, "the task")
 
 
 def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:
