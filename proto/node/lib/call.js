@@ -3,6 +3,7 @@
 // asynchronous context of the code that caused it, so it can fail that handler's call instead.
 /** @import { CallOptions } from "./types" */
 const { AsyncLocalStorage } = require("node:async_hooks");
+const { isAsyncFunction } = require("node:util").types;
 const { promisesIn } = require("./json");
 const { describe } = require("./text");
 const { now } = require("./time");
@@ -18,11 +19,17 @@ const current = new AsyncLocalStorage();
 const rejectedIn = new WeakMap();
 let isInstalled = false;
 
+const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
+
 /** Wraps `process.emit`, because a listener would also change what happens to the program's other errors. */
 function install() {
   const emit = process.emit;
   /** @type {any} */ (process).emit = function (/** @type {string} */ name, /** @type {any[]} */ ...values) {
-    const call = name === "unhandledRejection" || name === "uncaughtException" ? current.getStore() : undefined;
+    let call = name === "unhandledRejection" || name === "uncaughtException" ? current.getStore() : undefined;
+    // Without `awaitWork`, a program that listens for such errors decides what they mean.
+    if (call && !call.options.awaitWork && this.listenerCount(name) + this.listenerCount("uncaughtException") > 0) {
+      call = undefined;
+    }
     if (name === "rejectionHandled") rejectedIn.get(values[0])?.withdraw(values[0]);
     call?.fail(values[0], name === "unhandledRejection" ? values[1] : undefined);
     return Reflect.apply(emit, this, [name, ...values]) || Boolean(call);
@@ -34,6 +41,7 @@ function install() {
 class Call {
   /** Whether the signal was aborted before the handler ended. A handler that blocks the loop never sees that. */
   wasAborted = false;
+  hasStarted = false;
   #isOver = false;
   /** By the rejected promise, or for an exception by the error itself. @type {Map<unknown, unknown>} */
   #errors = new Map();
@@ -61,25 +69,30 @@ class Call {
 
   /**
    * Calls the handler itself, inside the hooks, and waits until its outcome is known.
-   * @param {() => unknown} handler
-   * @param {boolean} isTracked Whether the handler may have handed its work to a callback.
+   * @param {Function} handler @param {unknown} input
    */
-  async handle(handler, isTracked) {
-    const work = isTracked ? new Work(true) : undefined;
+  async handle(handler, input) {
+    this.hasStarted = true;
+    const { awaitWork } = this.options;
+    const mayUseCallbacks = handler.length > 1 && !isAsyncFunction(handler);
+    const work = awaitWork || mayUseCallbacks ? new Work("unknown") : undefined;
     const result = await this.#guarded(async () => {
       try {
         // A hook may call `next` from the context of other work, such as that of a connection pool.
-        const value = await current.run(this, () => (work ? work.run(handler) : handler()));
-        if (work && value === undefined) await this.#finish(work);
+        const returned = current.run(this, () => (work ? work.run(() => handler(input)) : handler(input)));
+        if (work && mayUseCallbacks && returned === undefined) work.style = "callbacks";
+        else if (!awaitWork) work?.close();
+        const value = await returned;
         const promises = promisesIn(value);
         if (promises.length > 0) await settle(promises);
+        if (work?.isOpen) await this.#finish(work);
         return value;
       } finally {
         this.wasAborted = this.controller.signal.aborted;
       }
     }).finally(() => work?.close());
     // Node.js detects an unhandled rejection only after the current turn of the event loop.
-    await new Promise((resolve) => setImmediate(resolve));
+    await nextTurn();
     this.#throwStrayError();
     this.options.check(result);
     return result;
@@ -104,9 +117,11 @@ class Call {
 
   /** @param {Work} work */
   async #finish(work) {
-    // The wait must not turn a finished attempt into a timeout.
-    const end = Math.min(now() + MAX_UNAWAITED_SECONDS, this.deadline - 1);
-    const hasEnded = await work.finish(() => this.#errors.size > 0 || now() >= end);
+    await nextTurn();
+    // The wait must not turn a finished attempt into a timeout. During an overrun, it no longer can.
+    const { timeout, mayOverrun } = this.options;
+    const limit = mayOverrun && now() > this.deadline ? Infinity : this.deadline - Math.min(1, timeout / 5);
+    const hasEnded = await work.finish(Math.min(now() + MAX_UNAWAITED_SECONDS, limit), () => this.#errors.size > 0);
     if (!hasEnded && this.#errors.size === 0) this.options.warn(UNFINISHED);
   }
 

@@ -121,6 +121,10 @@ function explain(error, { jobs = [], schedules = [] }) {
   return error;
 }
 
+/** Rewords the cluster's warning for a dry run, which deletes nothing. @param {string} text */
+const asForecast = (text) =>
+  text.replace(/^deleted (job '.*?') has (.*)restore the job$/, "$1 would be deleted, but has $2keep the job");
+
 /** @param {Cluster} cluster @param {Jobs<any>} jobs @param {ApplyJobsOptions} options */
 async function applyJobs(cluster, jobs, { prune = true, dryRun = false, orphan = false }) {
   if (typeof jobs?.owner !== "string") throw new TypeError('applyJobs takes a set of jobs: use new Jobs("NAME")');
@@ -145,7 +149,9 @@ async function applyJobs(cluster, jobs, { prune = true, dryRun = false, orphan =
       return cluster.call("ApplyJobs", { ...request, orphan });
     })
     .catch((error) => Promise.reject(explain(error, request)));
-  for (const job of items.flatMap(({ before, after }) => [before, after])) job?.warnings.forEach(cluster.warn);
+  for (const text of items.flatMap(({ before, after }) => [...(before?.warnings ?? []), ...(after?.warnings ?? [])])) {
+    cluster.warn(dryRun ? asForecast(text) : text);
+  }
   for (const [index, one] of dryRun ? [] : all.entries()) {
     if (!hasOverwritten(items[index], versions[index])) continue;
     // The jobs have been applied, so the call must not fail.

@@ -36,7 +36,7 @@ class Hook {
     /** The last call counts, because a hook may retry. @type {Promise<unknown> | undefined} */
     let call;
     let onCall = () => {};
-    const work = this.#hasSkipped && !this.#hasBeenLate ? new Work(false) : undefined;
+    const work = this.#hasSkipped && !this.#hasBeenLate ? new Work("promises") : undefined;
     const next = () => {
       onCall();
       work?.close();
@@ -81,7 +81,7 @@ class Hook {
       }
       signal.addEventListener("abort", end);
       // Closing the work ends this wait too.
-      if (work) setImmediate(() => work.finish(() => false).then(end));
+      if (work) setImmediate(() => work.finish().then(end));
       onNext(() => {
         this.#hasBeenLate = true;
         end();

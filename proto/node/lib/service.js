@@ -128,7 +128,7 @@ class Service extends EventEmitter {
       if (hook) return hook.run(input, () => enter(depth + 1), call.controller.signal, call.deadline);
       const handler = this.#handlers.get(name);
       if (!handler) throw new Error(`this worker has no handler '${name}'`);
-      return call.handle(() => handler(input), handler.length > 1);
+      return call.handle(handler, input);
     };
     return call.run(() => enter(0));
   }
@@ -178,20 +178,4 @@ class Service extends EventEmitter {
   }
 }
 
-/**
- * Adds the property `signal` to a handler's argument. A handler that has read it may return with unfinished work.
- * @template {object} T
- * @param {T} input @param {AbortSignal} signal @param {() => void} onRead
- */
-const withSignal = (input, signal, onRead) => ({
-  ...input,
-  get signal() {
-    onRead();
-    return signal;
-  },
-  set signal(value) {
-    signal = value;
-  },
-});
-
-module.exports = { Service, withSignal };
+module.exports = { Service };

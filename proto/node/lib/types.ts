@@ -27,6 +27,10 @@ export interface RetryOptions {
 export interface CallOptions {
   /** The seconds after which the signal is aborted. */
   timeout: number;
+  /** Whether the handler's result can still count after the timeout. */
+  mayOverrun?: boolean;
+  /** Whether the call includes the work that the handler has not awaited. */
+  awaitWork?: boolean;
   /** Throws if the handler's result does not count. The hooks then see the error. */
   check(result: unknown): void;
   warn(text: string): void;

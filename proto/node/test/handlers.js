@@ -45,7 +45,7 @@ test("no kind of handler overlaps its retry", async () => {
     marks[job].push("end");
   }
   const failing = (context) => work(context).then(() => assert(context.attempt > 1));
-  const handlers = { plain: work, failing, noticing: (context) => context.signal && work(context) };
+  const handlers = { plain: work, failing, noticing: (context) => context.signal.aborted || work(context) };
   const ids = await enqueue(Object.keys(handlers), { ...OVERRUN, retries: undefined });
   const running = new Worker({ handlers, onWarning() {} }).run({ maxAttempts: 5 });
   const ends = await Promise.all(Object.values(ids).map(ended));

@@ -47,6 +47,25 @@ test("a handler ends as it does in a worker", async () => {
   assert.deepEqual(await Promise.all(ids.map((id) => client.result(id))), [7, [null]]);
 });
 
+test("the context and the wait for unawaited work follow the job", async () => {
+  for (const [options, request, expected] of [
+    [{}, {}, [4, false, false]],
+    [{ retries: 0, edition: 2027 }, {}, [1, true, true]],
+    [{ retries: 2, edition: 2027, awaitWork: false }, {}, [3, false, false]],
+    [{ retries: 2, awaitWork: true }, { retries: 0 }, [1, true, true]],
+  ]) {
+    const [one, seen] = [new Jobs("one"), []];
+    one.job("a", options, ({ maxAttempts, isLastAttempt }) => {
+      seen.push(maxAttempts, isLastAttempt, false);
+      setTimeout(() => (seen[2] = true), 100);
+    });
+    const client = new testing.Client(one);
+    await client.enqueue("a", {}, request);
+    await client.runPending();
+    assert.deepEqual(seen, expected);
+  }
+});
+
 test("results and failures can be prepared", async () => {
   const client = new testing.Client();
   client.results.set("good", Buffer.of(255)).set("bad", new Error("declined"));

@@ -32,6 +32,7 @@ test("a result is written as JSON.stringify writes it, unless that would lose a 
   const write = (value) => stringifyResult(value, (bytes) => `${bytes}` === "secret");
   const nested = (depth) => JSON.parse("[".repeat(depth) + "]".repeat(depth));
   const silent = [undefined, () => 1, Symbol(), Object(1), Object("a"), Object(false), new Date(0), Array(2)];
+  silent.push(new (class {})());
   const converted = [{ toJSON: (key) => key }, { toJSON() {} }, Buffer.from("a"), new Float32Array(1), nested(62)];
   for (const part of [...silent, ...converted]) {
     for (const value of [part, { a: [part], b: part }]) assert.deepEqual(write(value), { text: JSON.stringify(value) });
@@ -39,7 +40,7 @@ test("a result is written as JSON.stringify writes it, unless that would lose a 
   assert.equal(write({ "\ud83c": ["\udc80🎉", 2n ** 64n] }).text, '{"\ufffd":["\ufffd🎉",18446744073709551616]}');
   const containers = [new Map([[1, 2]]), new Set([1]), new Response("a"), Buffer.from("secret"), nested(63)];
   const others = [NaN, Object(-Infinity), /a/, Object.assign(new Error(), { code: 1 }), new Date(NaN)];
-  for (const value of [...containers, ...others, Promise.resolve(), new (class {})()]) {
+  for (const value of [...containers, ...others, Promise.resolve()]) {
     assert.match(write({ a: [value] }).loss, /^\/a\/0[/0]* is /);
   }
   const circle = { lossy: NaN };

@@ -6,6 +6,7 @@ const { decode } = require("../protobuf/decode");
 const { encode } = require("../protobuf/encode");
 const { warner } = require("../text");
 const { milliseconds, now, sleep } = require("../time");
+const { untracked } = require("../unawaited");
 const { isLoopback, parseEndpoints } = require("./addresses");
 const { Channel } = require("./channel");
 const { readCredentials } = require("./credentials");
@@ -136,7 +137,7 @@ class Nodes {
   /** @param {string} address */
   #channel(address) {
     if (this.#isClosed) throw new Error("the client is closed");
-    for (const one of this.members.states.keys()) if (!this.#watched.has(one)) void this.#watch(one);
+    for (const one of this.members.states.keys()) if (!this.#watched.has(one)) void untracked(() => this.#watch(one));
     for (const one of this.#channels) if (one.address === address && one.hasCapacity) return one;
     /** @type {Channel} */
     const channel = new Channel(address, this.#credentials.secureContext(), () => this.#channels.delete(channel));

@@ -6,7 +6,8 @@ const { isGeneratorObject } = require("node:util").types;
 const { Call } = require("../call");
 const { take } = require("../claim");
 const { contentOf } = require("../json");
-const { Service, withSignal } = require("../service");
+const { Service } = require("../service");
+const { watchSignal } = require("../signal");
 const { describe, quoted, sendable } = require("../text");
 const { toSeconds } = require("../time");
 
@@ -50,14 +51,14 @@ class ConsumerRunner extends Service {
     try {
       const payload = contentOf(raw.payload, raw.contentType, {});
       const event = { name, id, offset, time, source, key: raw.key, count: 1, replayed, headers, payload };
-      let canNoticeStop = false;
-      const delivery = withSignal({ consumer, event, count }, signal, () => (canNoticeStop = true));
+      const watched = watchSignal(signal);
+      const delivery = { consumer, event, count, signal: watched.signal };
       const call = new Call(controller, {
         timeout: this.#maxTime,
         warn: (text) => caller.warn(`consumer ${consumer}, event ${id}: ${text}`),
         check(result) {
           if (isGeneratorObject(result)) throw new TypeError("the handler returned a generator: use an async function");
-          if (canNoticeStop && call.wasAborted) signal.throwIfAborted();
+          if (watched.isUsed() && call.wasAborted) signal.throwIfAborted();
         },
       });
       await this.invoke(consumer, delivery, call);

@@ -66,15 +66,18 @@ class Client extends RealClient {
     const config = contentOf(job.config, "", {});
     const controller = new AbortController();
     const { signal } = controller;
-    const inputs = { config, job: job.name, execution: execution.id, labels: request.labels, signal };
+    const retries = request.retry?.retries ?? job.retry?.retries;
+    const given = { config, job: job.name, execution: execution.id, labels: request.labels, signal };
+    const inputs = retries === undefined ? given : { ...given, maxAttempts: retries + 1 };
     const { context: argument, outcome } = attempt(contentOf(request.payload, request.contentType, {}), inputs);
     execution.state = "RUNNING";
     // A worker calls the handler in the same way, so its callback and its unawaited work count here too.
     const { warn } = this.#cluster;
-    const call = new Call(controller, { timeout: Infinity, warn, check() {} });
+    const awaitWork = job.awaitWork ?? Number(job.edition) >= 2027;
+    const call = new Call(controller, { timeout: Infinity, awaitWork, warn, check() {} });
     /** @type {Function} */
     const work = takesCallback(handler) ? promisified(handler) : handler;
-    const value = await call.run(() => call.handle(() => work(argument), work.length > 1));
+    const value = await call.run(() => call.handle(work, argument));
     const { complete, fail } = outcome.returned(value, warn);
     if (!complete) {
       if (fail?.outcome !== "SNOOZED") throw new Error(fail?.error);

@@ -2,7 +2,7 @@
 /** @import * as api from "../../api" */
 /** @import { CarillonError } from "../errors" */
 /** @import { Report } from "../types" */
-const { makeClaim } = require("../claim");
+const { makeClaim, setFate } = require("../claim");
 const { Log } = require("./log");
 const { failure } = require("./reports");
 
@@ -51,6 +51,12 @@ class Attempt {
   /** Whether the attempt has timed out, and the cluster is willing to wait for its handler. */
   get mayOverrun() {
     return this.stop?.fail?.outcome === "TIMEOUT" && Boolean(this.lease.maxOverrun);
+  }
+
+  /** @param {Report} stop */
+  setStop(stop) {
+    this.stop = stop;
+    if (stop.fail?.outcome !== "INTERRUPTED") setFate(this.claim, this.mayOverrun ? "overrun" : "discarded");
   }
 
   get timeoutReport() {

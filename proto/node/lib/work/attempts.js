@@ -3,7 +3,7 @@
 /** @import { CarillonError } from "../errors" */
 /** @import { FromHandler, Report, ToHandler } from "../types" */
 /** @import { Attempt } from "./attempt" */
-const { take } = require("../claim");
+const { setFate, take } = require("../claim");
 const { failure, isLeaseOver, isTemporary, reduced } = require("./reports");
 
 /** This many handlers may keep running after their attempts have ended. Each further one occupies a slot. */
@@ -91,10 +91,10 @@ class Attempts {
     if (!attempt.end && outcome === "INTERRUPTED") this.handBack(attempt, why, now);
     if (attempt.end) return void (attempt.hasLateTimeout ||= outcome === "TIMEOUT");
     if (!attempt.stop) {
-      attempt.stop = stop;
+      attempt.setStop(stop);
       this.post({ kind: "abort", key: attempt.id.token, why });
       if (take(attempt.claim)) return this.#conclude(attempt, stop, now);
-    } else if (attempt.mayOverrun && (outcome === "CANCELLED" || outcome === "LOST")) attempt.stop = stop;
+    } else if (attempt.mayOverrun && (outcome === "CANCELLED" || outcome === "LOST")) attempt.setStop(stop);
     if (outcome === "TIMEOUT" && (attempt.mayOverrun || attempt.overrunTime < Infinity)) {
       attempt.overrunTime = Math.min(attempt.overrunTime, now + grace);
     } else attempt.abandonTime = Math.min(attempt.abandonTime, now + grace);
@@ -212,6 +212,7 @@ class Attempts {
   /** @param {Attempt} attempt @param {Report} end @param {number} now */
   #conclude(attempt, end, now) {
     attempt.end = end;
+    setFate(attempt.claim, "discarded");
     attempt.duration = now - attempt.startTime;
     attempt.log.close();
     this.running.delete(attempt.id.token);

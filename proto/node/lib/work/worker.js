@@ -5,11 +5,12 @@
 const { hostname } = require("node:os");
 const { version } = require("../../package.json");
 const { Call } = require("../call");
-const { take } = require("../claim");
+const { fateOf, take } = require("../claim");
 const { rejectUnknown } = require("../errors");
 const { contentOf } = require("../json");
 const { Masker } = require("../masking/masker");
-const { Service, withSignal } = require("../service");
+const { Service } = require("../service");
+const { watchSignal } = require("../signal");
 const { describe, quoted } = require("../text");
 const { capture } = require("./capture");
 const { makeContext } = require("./context");
@@ -90,11 +91,9 @@ class Worker extends Service {
     const output = new Output(lease, masker, (message) => this.post(message));
     const outcome = new Outcome(masker, lease.maxResultBytes);
     const host = lease.host || this.#description.hello.labels.host;
-    // A hook may be a transaction, which rolls back unless the handler returns before it is asked to stop.
-    let mayRollBack = this.hasHooks;
-    let hasReadSignal = false;
-    const members = { ...inputs, ...makeContext(secrets, output, outcome), host };
-    const context = withSignal(members, signal, () => (hasReadSignal = true));
+    const watched = watchSignal(signal);
+    const context = { ...inputs, ...makeContext(secrets, output, outcome), host, signal: watched.signal };
+    let isRolledBack = false;
     if (!take(claim)) return undefined;
     const warn = (/** @type {string} */ text) => {
       if (output.isClosed) caller.warn(`execution ${lease.execution} (${lease.job}): ${masker.text(text)}`);
@@ -103,9 +102,14 @@ class Worker extends Service {
     const call = new Call(controller, {
       timeout: Math.min(lease.timeout || Infinity, lease.progressTimeout || Infinity),
       warn,
+      mayOverrun: Boolean(lease.maxOverrun),
+      awaitWork: lease.awaitWork,
+      // A hook may be a transaction, which must commit only if the result counts.
       check: () => {
-        mayRollBack = this.hasHooks && call.wasAborted;
-        if (mayRollBack) signal.throwIfAborted();
+        const fate = fateOf(claim);
+        const counts = fate !== "discarded" && (!call.wasAborted || (fate === "overrun" && !watched.isUsed()));
+        isRolledBack = this.hasHooks && !counts;
+        if (isRolledBack) throw signal.reason ?? new DOMException("the attempt has been stopped", "AbortError");
       },
     });
     let report;
@@ -119,7 +123,8 @@ class Worker extends Service {
     }
     output.close(signal.aborted);
     const wasAborted = this.hasHooks ? signal.aborted : call.wasAborted;
-    return { ...report, isWhole: !(wasAborted && (hasReadSignal || mayRollBack)) };
+    const mayBePartial = call.hasStarted ? wasAborted && watched.isUsed() : signal.aborted;
+    return { ...report, isWhole: !mayBePartial && !isRolledBack };
   }
 }
 
