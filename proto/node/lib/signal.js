@@ -6,7 +6,9 @@ const { inspect } = require("node:util");
 const used = new WeakSet();
 const original = AbortSignal.prototype;
 const watched = Object.create(original, { [inspect.custom]: { value: () => "[AbortSignal]" } });
-for (const name of ["aborted", "reason", "throwIfAborted", "addEventListener", "onabort"]) {
+// In newer releases of Node.js, `AbortSignal.any` reads no public property, but asks whether a signal is a timeout.
+const internal = Object.getOwnPropertySymbols(AbortSignal.timeout(0)).filter((one) => one.description === "kTimeout");
+for (const name of ["aborted", "reason", "throwIfAborted", "addEventListener", "onabort", ...internal]) {
   Object.defineProperty(watched, name, {
     get() {
       used.add(this);

@@ -54,6 +54,12 @@ function stackBelow(hook) {
   return String(holder.stack);
 }
 
+/** @param {string} stack */
+function isCalledByNode(stack) {
+  const caller = stack.split("\n").find((line, index) => index > 0 && !/\(<anonymous>\)|promise_hooks/.test(line));
+  return /[( ]node:internal/.test(caller ?? "");
+}
+
 /** @param {number} id @param {string} type @param {number} _ @param {any} resource */
 function onResource(id, type, _, resource) {
   const work = type === "PROMISE" ? undefined : openWork();
@@ -81,7 +87,7 @@ function onPromise(promise, parent) {
   const work = parent && !isRacing && openWork();
   if (!work) return;
   // `fetch` leaves promises of its own behind if nobody reads the response's body.
-  if (work.fetchCount > 0 && /^.*\n(.*<anonymous>\)\n)*.*[( ]node:internal/.test(stackBelow(onPromise))) return;
+  if (work.fetchCount > 0 && isCalledByNode(stackBelow(onPromise))) return;
   promises.set(promise, { work, parent });
   work.promiseCount += 1;
 }

@@ -1,5 +1,5 @@
 "use strict";
-/* global fetch */
+/* global fetch, __filename */
 // Which work an attempt waits for. The test runner listens for uncaught errors, so the cases run in their own process.
 const assert = require("node:assert/strict");
 const { exec, execFile, spawn } = require("node:child_process");
@@ -87,7 +87,8 @@ if (process.argv[2] === "awaited") check(AWAITED, { edition: 2027 });
 else if (process.argv[2] === "unchanged") check(UNCHANGED, {}, process.on("unhandledRejection", () => {}));
 else {
   const { test } = require("node:test");
-  const run = async (mode) => assert.equal((await promisify(execFile)(process.execPath, [__filename, mode])).stdout, "");
+  const start = (mode) => promisify(execFile)(process.execPath, [__filename, mode]);
+  const run = async (mode) => assert.equal((await start(mode)).stdout, "");
   test("with awaitWork, work is waited for and leftovers are not", () => run("awaited"));
   test("without awaitWork, a handler completes as it did in 0.5.0", () => run("unchanged"));
 }
