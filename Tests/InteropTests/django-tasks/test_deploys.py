@@ -1,6 +1,11 @@
 """Options, renames and deletions reach the tasks that are waiting, and none is stranded silently."""
 
-from django.core.management import CommandError
+import sys
+import tempfile
+from pathlib import Path
+from unittest import mock
+
+from django.core.management import CommandError, call_command
 from django.tasks import default_task_backend as backend
 from django.tasks.exceptions import InvalidTask, TaskResultDoesNotExist, TaskResultMismatch
 from django.test import override_settings
@@ -55,6 +60,29 @@ class Deploys(ProjectCase):
             self.assertIn("send: created", manage("carillon_apply", "--no-prune"))
             self.assertRegex(manage("carillon_apply", "--orphan"), "(?s)1 task waits.*deleted")
 
+    def test_an_apply_that_deletes_nothing_does_not_report_a_deletion(self):
+        self.deploy(OLD, EDITION=2027).remind.enqueue(1)
+        self.define(NEW, EDITION=2027)
+        with self.assertLogs("carillon") as logs:
+            self.assertRaises(CommandError, manage, "carillon_apply")
+            self.assertRaises(CommandError, manage, "carillon_apply", "--dry-run")
+            manage("carillon_apply", "--dry-run", "--orphan")
+        self.assertIn("would be deleted, but has 1 waiting", str(logs.output))
+        self.assertNotRegex(str(logs.output), "deleted job|restore")
+        with self.assertLogs("carillon") as logs:
+            manage("carillon_apply", "--orphan")
+        self.assertIn("deleted job", str(logs.output))
+
+    def test_an_exit_during_the_import_is_an_error(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        Path(folder, "exiting.py").write_text("import sys\nsys.exit(0)")
+        self.enterContext(mock.patch.object(sys, "path", [folder, *sys.path]))
+        self.define(OLD, IMPORTS=["exiting"])
+        for command in "carillon_worker", "carillon_apply":
+            for skip_checks in True, False:
+                with self.assertRaisesRegex(ImportError, r"exit\(0\)"):
+                    call_command(command, skip_checks=skip_checks)
+
     def test_a_job_without_waiting_tasks_is_deleted_without_a_flag(self):
         app = self.deploy(OLD, EDITION=2027)
         self.start_worker()
@@ -103,8 +131,12 @@ class Deploys(ProjectCase):
             ({}, {"edition": 2027}, {}, "Asia/Tokyo"),
             ({"EDITION": 2027}, {"timezone": "Europe/Rome"}, {}, "Europe/Rome"),
             ({"JOBS": {"timezone": "Europe/Rome"}}, {}, {"timezone": "Asia/Dubai"}, "Asia/Dubai"),
+            ({}, {}, {"every": "1d"}, ""),
+            ({"EDITION": 2027}, {}, {"every": "1d"}, "Asia/Tokyo"),
+            ({"EDITION": 2027}, {}, {"every": "1mo"}, "Asia/Tokyo"),
         ]:
-            options = {"schedules": {"s": {"cron": "@yearly", **own}}, **options}
+            timing = {} if "every" in own else {"cron": "@yearly"}
+            options = {"schedules": {"s": {**timing, **own}}, **options}
             self.define(f"@job(**{options})\n@task\ndef f(): pass", **settings)
             self.assertEqual("TIME_ZONE" in manage("carillon_apply"), not zone)
             request = api.GetScheduleRequest(schedule=f"{self.name}.app.f/s")

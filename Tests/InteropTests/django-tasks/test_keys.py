@@ -3,6 +3,7 @@
 import json
 import threading
 from datetime import timedelta
+from unittest import mock
 
 from django.core.management import CommandError
 from django.tasks import default_task_backend as backend
@@ -59,7 +60,7 @@ class Keys(ProjectCase):
                 source += f"@job({options})\n@task(takes_context={'context' in signature})\n"
                 source += f"{decorator}def {name}{number}({signature}): pass\n"
         app = self.deploy(source)
-        self.assertEqual(backend.check(), [])
+        self.assertEqual([one for one in backend.check() if one.id != "carillon.W004"], [])
         for number, (signature, key, groups) in enumerate(KEYS):
             for name in f"plain{number}", f"wrapped{number}":
                 with self.subTest(name=name, signature=signature, key=key):
@@ -169,6 +170,10 @@ class Keys(ProjectCase):
             ('rate={"permits": 1, "key_pointer": "/args/00"}', "def f(a)", {}, ["W001"]),
             ('deduplication={"key_pointer": "/args"}', "def f(a)", {}, []),
             ('concurrency_key="b"', "def f(a)", {}, ["E002"]),
+            ('deduplication_key="b"', "@wrap\ndef f(a, b)", edition, ["W004"]),
+            ('concurrency_key=["b", "c"]', "@wrap\ndef f(a, b, *, c)", {}, ["W004"]),
+            ('deduplication_key="c"', "@wrap\ndef f(a, b, *, c)", {}, []),
+            ('deduplication_key="*"', "@wrap\ndef f(a, b)", {}, []),
             (keep, "def f(a)", {}, ["W002"]),
             (keep, "def f()", {}, []),
             (keep, "def f(a)", edition, []),
@@ -235,6 +240,101 @@ class Deduplication(ProjectCase):
                 self.assertEqual(sorted(map(tuple, app.calls)), sorted(ran))
                 self.assertEqual(app.export.get_result(results[1].id).args, [2])
                 self.doCleanups(), self.setUp()
+
+    def test_a_default_is_a_key_only_with_an_edition_or_a_named_parameter(self):
+        by_name, by_index = {"key_pointer": "/kwargs/format"}, {"key_pointer": "/args/1"}
+        rate = 'rate={"permits": 9, "key_pointer": "/kwargs/format"}'
+        for rule, options, accounts in [
+            (by_name, "", [1, 2, 3]),
+            (by_index, "", [1, 2, 3]),
+            (by_name, rate, [1, 2, 3]),
+            (by_name, "edition=2027", [1]),
+            (None, "deduplication_key='format'", [1]),
+        ]:
+            with self.subTest(rule=rule, options=options):
+                self.name += "x"
+                export = self.export(rule, options).export
+                export.enqueue(1), export.enqueue(2)
+                export.enqueue(3, format="csv"), export.enqueue(4, "csv")
+                self.assertEqual([args[0] for args in self.waiting()], accounts)
+
+    def test_an_argument_from_a_decorator_does_not_make_calls_duplicates(self):
+        for key, calls, count in [
+            ("account", ["1, 'mon'", "2, 'mon'"], 2),
+            (["account", "day"], ["1, 'mon'", "2, 'mon'"], 2),
+            ("*", ["1", "1, 0", "1, 0"], 2),
+            ("account", ["account=1, day='mon'", "account=1", "account=2"], 2),
+        ]:
+            with self.subTest(key=key, calls=calls):
+                self.name += "x"
+                app = self.deploy(f"""
+                    import functools
+                    @job(deduplication_key={key!r})
+                    @task
+                    @lambda f: functools.wraps(f)(lambda *args, **kwargs: f("c", *args, **kwargs))
+                    def export(client, account=0, day=None): pass
+                """)
+                for call in calls:
+                    eval(f"export.enqueue({call})", vars(app))
+                self.assertEqual(len(self.waiting()), count)
+
+    def starts(self, now):
+        """Returns the number of days until each execution starts, by the format in its payload."""
+        found = self.client.executions(job=f"{self.name}.app.export")
+        return {
+            payload_of(one)["args"][1]: max(
+                0, round((one.not_before_time.seconds - now.timestamp()) / 86400)
+            )
+            for one in (self.client.execution(one.id) for one in found)
+        }
+
+    def test_a_call_starts_at_its_own_time(self):
+        now = timezone.now()
+        for rule in "keep", "throttle", "replace", "after", "debounce":
+            window = {"window": 60} if rule in ("throttle", "debounce") else {}
+            for key in "'account'", "[]":
+                for first, second in (1, 7), (7, 1), (0, 1), (1, 0), (1, -1), (1, 1), (0, -1):
+                    with self.subTest(rule=rule, key=key, days=(first, second)):
+                        self.name = f"{self.name.partition('-')[0]}-{rule}{len(key)}{first}{second}"
+                        app = self.export({"conflict": rule, **window}, f"deduplication_key={key}")
+                        for name, days in ("old", first), ("new", second):
+                            run_after = now + timedelta(days) if days else None
+                            app.export.using(run_after=run_after).enqueue(1, name)
+                        expected = {"old": first, "new": max(second, 0)}
+                        if rule not in ("keep", "throttle"):
+                            del expected["old"]
+                        elif first == expected["new"]:
+                            del expected["new"]
+                        self.assertEqual(self.starts(now), expected)
+
+    def test_a_running_task_drops_only_an_immediate_replacement(self):
+        app = self.deploy("""
+            @job(deduplication={"conflict": "replace"}, deduplication_key="account")
+            @task
+            def export(account, format):
+                calls.append(format)
+                release.wait(60)
+        """)
+        now, export = timezone.now(), app.export
+        self.start_worker()
+        export.enqueue(1, "running")
+        eventually("the start", lambda: app.calls)
+        export.enqueue(1, "dropped")
+        self.assertEqual(self.starts(now), {"running": 0})
+        export.using(run_after=now + timedelta(1)).enqueue(1, "later")
+        self.assertEqual(self.starts(now), {"running": 0, "later": 1})
+        last = export.enqueue(1, "now")
+        app.release.set()
+        self.finished(last)
+        self.assertEqual(app.calls, ["running", "now"])
+
+    def test_a_worker_removes_the_delay_that_a_dead_sender_has_left(self):
+        now, export = timezone.now(), self.export({"conflict": "replace"}).export
+        export.using(run_after=now + timedelta(1)).enqueue(1, "old")
+        with mock.patch.object(backend.outbox, "_start_now", side_effect=SystemExit):
+            self.assertRaises(SystemExit, export.enqueue, 1, "new")
+        self.relay()
+        self.assertEqual(self.starts(now), {"new": 0})
 
     def test_a_final_status_of_a_duplicate_never_changes(self):
         app = self.export({"conflict": "replace"})

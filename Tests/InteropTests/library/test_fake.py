@@ -65,6 +65,29 @@ class Fakes(unittest.TestCase):
             self.assertRaises(carillon.ExecutionFailed, client.result, bad)
             self.assertEqual([one.payload for one in client.published], ["4", "2", "1"])
 
+    def test_the_context_follows_the_retries_of_the_job_and_the_request(self):
+        for of_job, of_request, expected in [
+            ({}, {}, [4, False]),
+            ({"retries": 0}, {}, [1, True]),
+            ({"retries": 2}, {}, [3, False]),
+            ({"retries": 2}, {"retries": 0}, [1, True]),
+        ]:
+            own = carillon.Jobs("own")
+            own.job("a", **of_job)(lambda context: [context.max_attempts, context.is_last_attempt])
+            client = testing.Client(own)
+            execution = client.enqueue("a", **of_request)
+            client.run_pending()
+            self.assertEqual(client.result(execution), expected)
+
+    def test_an_oversized_result_fails(self):
+        own = carillon.Jobs("own")
+        own.job("a")(lambda context: context.emit("done") or "x" * context.payload)
+        client = testing.Client(own)
+        fits, too_large = client.enqueue_many("a", [2**20 - 2, 2**20 - 1])
+        self.assertRaisesRegex(ValueError, "limit of 1 MiB", client.run_pending)
+        self.assertEqual((len(client.result(fits)), len(client.published)), (2**20 - 2, 1))
+        self.assertRaises(carillon.ExecutionFailed, client.result, too_large)
+
     def test_prepared_results_and_failures(self):
         client = testing.Client()
         client.results.update(good=7, bad=ValueError("declined"))

@@ -19,15 +19,17 @@ from . import _client, _context, api
 from ._errors import Unavailable
 from ._fake import FakeCluster, FakeNodes
 from ._jobs import Jobs
-from ._json import declared_types
+from ._json import declared_types, dumps_result
 from ._masking import Masker
 from ._messages import ALIASES, text
 from ._values import Delivery, Event, Payload, decode, seconds, time_of, timestamp
 from ._work.attempt import Attempt
+from ._work.runner import _DEFAULT_RESULT_BYTES
 
 __all__ = ["AsyncClient", "Client", "Context", "Enqueued", "delivery", "event"]
 _ID = "0000000000001"
 _MAX_RUNS = 10_000
+_DEFAULT_RETRIES = 3
 
 
 class _Pair(NamedTuple):
@@ -57,7 +59,7 @@ class Context(_context.Context[Any, Any]):
         event: Event | None = None,
         job: str = "test",
         attempt: int = 1,
-        max_attempts: int = 4,
+        max_attempts: int = _DEFAULT_RETRIES + 1,
         due: datetime | None = None,
     ) -> None:
         now = datetime.now(timezone.utc)
@@ -155,7 +157,13 @@ class _Fake(_client._BaseClient):
         """Calls the handler, and yields what it returns with a function that completes the execution."""
         declared = self._declared[execution.job]
         payload = decode(execution.payload, execution.content_type)
-        context = Context(payload, config=decode(declared.job.config, ""), job=execution.job)
+        request = self._cluster.requests[int(execution.id) - 1]
+        policies = request.retry, self._cluster.jobs[execution.job].retry
+        retries = next(
+            (one.retries for one in policies if one.HasField("retries")), _DEFAULT_RETRIES
+        )
+        config = decode(declared.job.config, "")
+        context = Context(payload, config=config, job=execution.job, max_attempts=retries + 1)
         context.execution, context.labels = execution.id, dict(execution.labels)
         execution.state = api.Execution.RUNNING
 
@@ -163,6 +171,10 @@ class _Fake(_client._BaseClient):
             if context._retry.keys() & {"snooze", "hold"}:
                 execution.state = api.Execution.DELAYED
                 return
+            size = 0 if isinstance(value, BaseException) else len(dumps_result(value)[0])
+            if size > _DEFAULT_RESULT_BYTES:
+                limit = f"{_DEFAULT_RESULT_BYTES >> 20} MiB"
+                raise ValueError(f"the result is {size} bytes, which exceeds the limit of {limit}")
             self._cluster.end(execution, value)
             self._cluster.EnqueueBatch(api.EnqueueBatchRequest(requests=context._enqueues))
             self._cluster.PublishEvents(api.PublishEventsRequest(events=context._events))

@@ -71,12 +71,18 @@ def complete_schedules(declared: Declaration, task: Task[..., Any]) -> None:
             place = f"schedule {schedule.name!r} of task {task.module_path}"
             raise InvalidTask(f"{place}: {error}") from None
         call = _keys.Call(task, payload)
+        call.adds_defaults = not _keys.is_exempt(call, declared.job, task)
         for _, pointer in _keys.pointers(declared.job):
             call.expose(pointer)
         if call.payload != payload:
             schedule.payload = encode(call.payload, "the payload")
-        if declared.job.edition and schedule.cron and not schedule.zone:
+        if declared.job.edition and lacks_zone(schedule):
             schedule.zone = settings.TIME_ZONE or ""
+
+
+def lacks_zone(schedule: api.Schedule) -> bool:
+    """Intervals of days and longer units follow the clock, as cron expressions do."""
+    return bool(schedule.cron or schedule.interval.unit >= api.Interval.DAY) and not schedule.zone
 
 
 def key_problems(
@@ -101,8 +107,17 @@ def key_problems(
                     "use /kwargs/NAME or /args/INDEX with one of its parameters",
                 )
                 continue
+            if parameters.may_shift(pointer):
+                yield (
+                    "W004",
+                    f"a decorator may supply arguments of task {path}{parameters}, so a call with "
+                    f"positional arguments may not get its {name}: make the key's parameters "
+                    "keyword-only, as in (client, *, account)",
+                )
             for one in declared.schedules:
-                if not _keys.Call(task, decode(one.payload, "") or {}).shows(pointer):
+                call = _keys.Call(task, decode(one.payload, "") or {})
+                is_exempt = name == "deduplication key" and _keys.is_exempt(call, job, task)
+                if not (is_exempt or call.shows(pointer)):
                     yield (
                         "W003",
                         f"the runs of schedule {one.name!r} do not share the {name} of other calls of "

@@ -19,6 +19,7 @@ from django.utils.json import normalize_json
 
 from .. import api
 from .._values import decode, encode
+from ._tasks import key_names
 
 if TYPE_CHECKING:
     from django.tasks import Task
@@ -69,6 +70,23 @@ class Parameters:
             return name in self.keyword or bool(self._names(Parameter.VAR_KEYWORD))
         return part == "keys" and not rest and (name == "*" or all(map(self._has, name.split(","))))
 
+    def may_shift(self, pointer: str) -> bool:
+        """Returns whether an argument that a decorator supplies would move this key's parameter."""
+        part, step, *_ = *_steps(pointer), "", ""
+        names = [*self.positional, *self._names(Parameter.VAR_POSITIONAL)]
+        is_named = part != "args" and any(name in names for name in step.split(","))
+        return self.are_hidden and len(names) > 1 and is_named
+
+    def are_ambiguous(self, args: Sequence[Any], kwargs: Mapping[str, Any]) -> bool:
+        """Returns whether the call would also be valid if a decorator put an argument in front."""
+        if not (self.are_hidden and args):
+            return False
+        try:
+            self.signature.bind(None, *args, **kwargs)
+        except TypeError:
+            return False
+        return True
+
     def __str__(self) -> str:
         return f"({', '.join(self.signature.parameters)})"
 
@@ -81,8 +99,10 @@ class Parameters:
 
 
 class Call:
-    def __init__(self, task: Task[..., Any], payload: Mapping[str, Any]) -> None:
-        """`payload` is decoded JSON."""
+    def __init__(
+        self, task: Task[..., Any], payload: Mapping[str, Any], may_guess: bool = False
+    ) -> None:
+        """`payload` is decoded JSON. `may_guess` assumes that decorators supply no arguments."""
         self._parameters = Parameters(task)
         self.payload = dict(payload)
         args, kwargs = payload.get("args", []), payload.get("kwargs", {})
@@ -90,6 +110,10 @@ class Call:
             bound = self._parameters.signature.bind(*args, **kwargs)
         except TypeError:  # A decorator changes the arguments, or the code has changed.
             bound = _ANY_CALL.bind(*args, **kwargs)
+        if not may_guess and self._parameters.are_ambiguous(args, kwargs):
+            bound = _ANY_CALL.bind(*args, **kwargs)
+        #: Whether `expose` may write a parameter's default into the payload.
+        self.adds_defaults = True
         self.is_bound = bound.signature is not _ANY_CALL
         self._given = bound.arguments
         self._view: dict[str, Any] = {"args": [], "kwargs": dict(kwargs)}
@@ -120,6 +144,15 @@ class Call:
             return _short(_canonical([_key(self._named.get(name)) for name in names]))
         return _key(_at(self._view, pointer))
 
+    def omits(self, pointer: str) -> bool:
+        """Returns whether the pointer leads to a parameter that the call does not pass."""
+        part, name, *_ = *_steps(pointer), "", ""
+        if part == "args" and _is_index(name) and int(name) < len(self._parameters.positional):
+            name = self._parameters.positional[int(name)]
+        elif part != "kwargs" or name not in self._parameters.keyword:
+            return False
+        return self.is_bound and name not in self._given
+
     def expose(self, pointer: str) -> bool:
         """Rewrites `payload` so that the cluster finds the key itself, and returns whether it does."""
         key = self.key(pointer)
@@ -143,7 +176,8 @@ class Call:
                 return [kwargs.pop(name)]
             # JSON would turn a default such as a tuple or an enum into another type.
             default = parameters[name].default
-            return [default] if type(default) in (str, int, float, bool, type(None)) else []
+            is_plain = type(default) in (str, int, float, bool, type(None))
+            return [default] if is_plain and self.adds_defaults else []
 
         part, step, *_ = *_steps(pointer), "", ""
         if part == "args" and _is_index(step):
@@ -178,16 +212,24 @@ def replaces(job: api.Job | None) -> bool:
     return job is not None and job.deduplication.conflict in _REPLACING
 
 
+def is_exempt(call: Call, job: api.Job, task: Task[..., Any]) -> bool:
+    """Without an edition, a call that omits the argument at the job's pointer is never a duplicate."""
+    is_named = "deduplication_key" in key_names.get(task.module_path, {})
+    return not (job.edition or is_named) and call.omits(job.deduplication.key_pointer)
+
+
 def set_keys(request: api.EnqueueRequest, job: api.Job, task: Task[..., Any]) -> None:
     """Gives the request the keys that the job asks for, in place of those that it has."""
     if not (request.dedup_key or request.concurrency_key or request.fairness_key):
         if not any(pointers(job)):
             return
     payload = decode(request.payload, "")
-    call, shared = Call(task, payload), job.deduplication.key_pointer
+    call, shared = Call(task, payload, may_guess=True), job.deduplication.key_pointer
     if not call.is_bound and any([request.dedup_key, request.concurrency_key]):
         return  # The version of the code that has enqueued the task knew its signature.
-    request.dedup_key = call.key(shared) if shared else ""
+    call.adds_defaults = not is_exempt(call, job, task)
+    # A wrong guess only delays a call if it concerns a limit, but here it would drop the call.
+    request.dedup_key = Call(task, payload).key(shared) if shared and call.adds_defaults else ""
     for field, pointer in (
         ("concurrency_key", job.concurrency.key_pointer),
         ("fairness_key", job.fairness_pointer),
@@ -205,6 +247,23 @@ def set_keys(request: api.EnqueueRequest, job: api.Job, task: Task[..., Any]) ->
         call.expose(job.rate.key_pointer)
     if call.payload != payload:
         request.payload = encode(call.payload, "the payload")
+
+
+def set_start(request: api.EnqueueRequest, job: api.Job) -> None:
+    """Keeps a delayed request from getting the start time of a duplicate."""
+    rule = job.deduplication
+    if rule.conflict in (rule.REPLACE, rule.AFTER):
+        bring_start(request)
+    elif rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
+        shared = "*" if rule.ByteSize() and not rule.key_pointer else ""
+        if key := request.dedup_key or shared:
+            request.dedup_key = _short(f"{key}@{request.not_before_time.ToJsonString()}")
+
+
+def bring_start(request: api.EnqueueRequest) -> None:
+    """Only DEBOUNCE replaces the start time together with the payload."""
+    request.deduplication.conflict = api.Deduplication.DEBOUNCE
+    request.deduplication.window.FromMilliseconds(1)
 
 
 def _default(parameter: Parameter) -> list[Any]:

@@ -24,6 +24,7 @@ from .. import api
 from .._client import Client
 from .._errors import AlreadyExists, Error, InvalidArgument
 from .._nodes import logger
+from .._values import time_of
 from . import _keys
 from ._cluster import PAUSE_SECONDS, Cluster
 from ._connections import close_connections
@@ -41,6 +42,8 @@ _MAX_BACKOFF_SECONDS = 60
 _MAX_CLOCK_ERROR = timedelta(days=1)
 _OVERDUE = timedelta(minutes=10)
 _ALERT_SECONDS = 3600
+_START_MARGIN_SECONDS = 1
+_KEEPING_START = api.Deduplication.REPLACE, api.Deduplication.AFTER
 _MISSING_JOB = (
     "; run manage.py carillon_apply, and if that does not create the job, add its module to IMPORTS"
 )
@@ -190,6 +193,8 @@ class Outbox:
         if job is not None:
             self._set_keys(request, job)
             request.job = job.name
+        if _is_delayed(request, row):
+            _keys.set_start(request, job or api.Job())
         return request
 
     def _send(self, row: UnsentTask, job: api.Job | None, is_first: bool) -> None:
@@ -202,7 +207,8 @@ class Outbox:
         overtaken = list(older) if replaces else []
         try:
             # The key of an earlier sender may have expired, or belong to another principal.
-            if is_first or not (self.find(row.id) or self.duplicates.get(row.id)):
+            replaced = None if is_first else self.find(row.id)
+            if is_first or not (replaced or self.duplicates.get(row.id)):
                 answer = self.cluster.call(api.ExecutionService.Enqueue, request, row.id)
                 if job is not None and overtaken:
                     self._replace_overtaken(overtaken, job, request.dedup_key, answer.execution)
@@ -210,6 +216,10 @@ class Outbox:
                 if is_duplicate or replaces or REPLACEABLE_LABEL in request.labels:
                     was_dropped = answer.disposition in (answer.KEPT, answer.THROTTLED)
                     self.duplicates.add(row.id, answer.execution, request.payload, was_dropped)
+                if answer.disposition == answer.REPLACED and answer.state != api.Execution.PENDING:
+                    replaced = answer.execution
+            if replaced and job and job.deduplication.conflict in _KEEPING_START:
+                self._start_now(row, request, replaced)
         except Error as error:
             if error.retry_after and not error.is_outage:
                 if request.queue:
@@ -219,6 +229,22 @@ class Outbox:
             self._keep(row, error)
         else:
             self.rows.filter(id=row.id).delete()
+
+    def _start_now(self, row: UnsentTask, request: api.EnqueueRequest, id: str) -> None:
+        """Removes the delay that an immediate task has inherited from the task that it replaced.
+
+        Other immediate tasks use the job's own rule, which keeps the execution's position in its queue,
+        and which may drop them if the execution has started.
+        """
+        found = None if _is_delayed(request, row) else self.cluster.execution(id)
+        if found and not (found.attempt or found.HasField("end_time")):
+            # An execution that started before the request arrived would be followed by a second one.
+            is_far = (
+                found.not_before_time.ToNanoseconds() / 1e9 > time.time() + _START_MARGIN_SECONDS
+            )
+            if is_far and found.labels.get(ID_LABEL) == row.id:
+                _keys.bring_start(request)
+                self.cluster.call(api.ExecutionService.Enqueue, request, f"{row.id}-now")
 
     def _replace_overtaken(self, ids: list[str], job: api.Job, key: str, execution: str) -> None:
         """Does what the cluster would have done if these rows had arrived first."""
@@ -253,3 +279,9 @@ class Outbox:
             self._alerted[job] = time.monotonic() + _ALERT_SECONDS
             text = "cannot send tasks of job %s: %s; list them with manage.py carillon_unsent"
             logging.getLogger("django.tasks").error(text, job, error)
+
+
+def _is_delayed(request: api.EnqueueRequest, row: UnsentTask) -> bool:
+    """Compares with the time of the call, so that all senders of a row build the same request."""
+    created = time_of_id(row.id)
+    return created is not None and time_of(request.not_before_time) > created

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import contextlib
 import inspect
 import math
 import traceback
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextvars import ContextVar
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -86,6 +87,18 @@ def job(
 def current_context() -> Context | None:
     """Returns the context of the running task, or None unless `carillon_worker` is running a task."""
     return running.get()
+
+
+@contextlib.contextmanager
+def importing() -> Iterator[None]:
+    """Keeps a module that exits from ending a worker or a deploy as if that had succeeded."""
+    try:
+        yield
+    except SystemExit as error:
+        raise ImportError(
+            f"a module called exit({error.code!r}) while the tasks were being imported: "
+            'move that call under if __name__ == "__main__"'
+        ) from error
 
 
 def stand_in(path: str, backend: str) -> Task[..., Any]:

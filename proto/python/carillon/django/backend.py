@@ -180,6 +180,7 @@ class CarillonBackend(BaseTaskBackend):
         if options["EDITION"] not in (None, 2027):
             yield f"invalid EDITION {options['EDITION']!r}: use the number 2027"
 
+    @_tasks.importing()
     def _import_tasks(self) -> None:
         autodiscover_modules("tasks")
         # The system checks import the views, and the set of tasks must be the same without them.

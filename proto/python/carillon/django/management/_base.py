@@ -8,6 +8,7 @@ from django.core.management.base import BaseCommand, CommandError
 from django.tasks import DEFAULT_TASK_BACKEND_ALIAS, task_backends
 
 from ..._errors import Error
+from .._tasks import importing
 from ..backend import CarillonBackend
 
 
@@ -16,6 +17,10 @@ class BackendCommand(BaseCommand, abc.ABC):
         parser.add_argument(
             "--backend", default=DEFAULT_TASK_BACKEND_ALIAS, help="The backend's key in TASKS."
         )
+
+    def check(self, *args: Any, **options: Any) -> None:
+        with importing():  # The check of the URLs may be the first to import a module with tasks.
+            super().check(*args, **options)
 
     def handle(self, *args: Any, **options: Any) -> None:
         alias = options["backend"]

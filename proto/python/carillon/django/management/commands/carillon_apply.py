@@ -9,6 +9,7 @@ from django.db import DatabaseError
 from .... import api
 from ...._errors import Error, FailedPrecondition
 from ...._jobs import Jobs
+from ..._jobs import lacks_zone
 from ...backend import CarillonBackend
 from .._base import BackendCommand
 
@@ -44,7 +45,7 @@ class Command(BackendCommand):
             raise
         for text in _orphans(backend, items):
             self.stderr.write(f"warning: {text}")
-        unzoned = [one.job.name for one in jobs if any(map(_lacks_zone, one.schedules))]
+        unzoned = [one.job.name for one in jobs if any(map(lacks_zone, one.schedules))]
         if unzoned and settings.TIME_ZONE not in ("UTC", "Etc/UTC"):
             self.stderr.write(
                 f"warning: the schedules of {', '.join(unzoned)} default to UTC, not to TIME_ZONE "
@@ -89,7 +90,3 @@ def _orphans(backend: CarillonBackend, items: list[_Item]) -> list[str]:
                 "is deleted."
             )
     return texts
-
-
-def _lacks_zone(schedule: api.Schedule) -> bool:
-    return bool(schedule.cron) and not schedule.zone
