@@ -67,11 +67,8 @@ class Deploys(ProjectCase):
             self.assertRaises(CommandError, manage, "carillon_apply")
             self.assertRaises(CommandError, manage, "carillon_apply", "--dry-run")
             manage("carillon_apply", "--dry-run", "--orphan")
-        self.assertIn("would be deleted, but has 1 waiting", str(logs.output))
+        self.assertIn("has 1 waiting", str(logs.output))
         self.assertNotRegex(str(logs.output), "deleted job|restore")
-        with self.assertLogs("carillon") as logs:
-            manage("carillon_apply", "--orphan")
-        self.assertIn("deleted job", str(logs.output))
 
     def test_an_exit_during_the_import_is_an_error(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())

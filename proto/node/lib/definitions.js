@@ -121,10 +121,6 @@ function explain(error, { jobs = [], schedules = [] }) {
   return error;
 }
 
-/** Rewords the cluster's warning for a dry run, which deletes nothing. @param {string} text */
-const asForecast = (text) =>
-  text.replace(/^deleted (job '.*?') has (.*)restore the job$/, "$1 would be deleted, but has $2keep the job");
-
 /** @param {Cluster} cluster @param {Jobs<any>} jobs @param {ApplyJobsOptions} options */
 async function applyJobs(cluster, jobs, { prune = true, dryRun = false, orphan = false }) {
   if (typeof jobs?.owner !== "string") throw new TypeError('applyJobs takes a set of jobs: use new Jobs("NAME")');
@@ -150,7 +146,7 @@ async function applyJobs(cluster, jobs, { prune = true, dryRun = false, orphan =
     })
     .catch((error) => Promise.reject(explain(error, request)));
   for (const text of items.flatMap(({ before, after }) => [...(before?.warnings ?? []), ...(after?.warnings ?? [])])) {
-    cluster.warn(dryRun ? asForecast(text) : text);
+    cluster.warn(text);
   }
   for (const [index, one] of dryRun ? [] : all.entries()) {
     if (!hasOverwritten(items[index], versions[index])) continue;

@@ -15,5 +15,5 @@ test("an apply that deletes nothing does not say that it has deleted a job", asy
   await assert.rejects(client.applyJobs(after), ({ message }) => !/deleted job/.test(message));
   assert.deepEqual(warnings, []);
   await client.applyJobs(after, { dryRun: true, orphan: true });
-  assert.match(warnings.join(), /^job 'leaves' would be deleted, but has 1 waiting.*keep the job$/);
+  assert.match(warnings.join(), /^job 'leaves' has 1 waiting.*keep the job$/);
 });

@@ -24,7 +24,6 @@ if TYPE_CHECKING:
 
 _Jobs, _Consumers = api.JobService, api.ConsumerService
 _UPDATED = api.ApplyJobsResponse.Item.UPDATED
-_DELETED_JOB = re.compile("^deleted job (.+?) has (.+), or restore the job$")
 #: How often a consumer is read again because somebody has changed it in the meantime.
 _MAX_CONFLICTS = 20
 
@@ -101,8 +100,6 @@ def apply_jobs(
         raise
     for item in answer.items:
         for warning in (*item.before.warnings, *item.after.warnings):
-            if dry_run:  # The cluster words this warning as if the job were gone.
-                warning = _DELETED_JOB.sub(r"job \1 would be deleted, but has \2", warning)
             self._nodes.warn(warning)
     for declared, version, item in zip(jobs, versions, answer.items):
         if not dry_run and _has_overwritten(item, version):

@@ -92,9 +92,9 @@ extension StateMachine {
       if let warning = broken[slot] { before.codedWarnings.append(warning) }
       if case let count = orphans(of: slot), count > 0 {
         let text = """
-          deleted job '\(before.name)' has \(count) waiting \(count == 1 ? "execution" : "executions"), \
-          which only a worker with the handler '\(before.handler)' can run: keep that handler until the \
-          work has ended, or restore the job
+          job '\(before.name)' has \(count) waiting \(count == 1 ? "execution" : "executions"), \
+          which only a worker with the handler '\(before.handler)' can run once the job is deleted: \
+          keep that handler until the work has ended, or keep the job
           """
         before.codedWarnings.append(Warning(.workOrphaned, about: before.name, message: text))
       }
