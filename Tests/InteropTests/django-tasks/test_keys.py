@@ -296,7 +296,8 @@ class Deduplication(ProjectCase):
                 for first, second in (1, 7), (7, 1), (0, 1), (1, 0), (1, -1), (1, 1), (0, -1):
                     with self.subTest(rule=rule, key=key, days=(first, second)):
                         self.name = f"{self.name.partition('-')[0]}-{rule}{len(key)}{first}{second}"
-                        app = self.export({"conflict": rule, **window}, f"deduplication_key={key}")
+                        options = f"deduplication_key={key}, edition=2027"
+                        app = self.export({"conflict": rule, **window}, options)
                         for name, days in ("old", first), ("new", second):
                             run_after = now + timedelta(days) if days else None
                             app.export.using(run_after=run_after).enqueue(1, name)
@@ -306,6 +307,12 @@ class Deduplication(ProjectCase):
                         elif first == expected["new"]:
                             del expected["new"]
                         self.assertEqual(self.starts(now), expected)
+
+    def test_without_an_edition_a_delay_still_merges_calls(self):
+        now, export = timezone.now(), self.export({"conflict": "keep"}).export
+        for name, days in ("old", 1), ("new", 2):
+            export.using(run_after=now + timedelta(days)).enqueue(1, name)
+        self.assertEqual(self.starts(now), {"old": 1})
 
     def test_a_running_task_drops_only_an_immediate_replacement(self):
         app = self.deploy("""

@@ -254,7 +254,8 @@ def set_start(request: api.EnqueueRequest, job: api.Job) -> None:
     rule = job.deduplication
     if rule.conflict in (rule.REPLACE, rule.AFTER):
         bring_start(request)
-    elif rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
+    elif job.edition and rule.conflict not in (rule.DEBOUNCE, rule.REFUSE):
+        # Without an edition, a program may rely on a delay to merge its calls.
         shared = "*" if rule.ByteSize() and not rule.key_pointer else ""
         if key := request.dedup_key or shared:
             request.dedup_key = _short(f"{key}@{request.not_before_time.ToJsonString()}")
