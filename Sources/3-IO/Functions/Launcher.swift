@@ -24,9 +24,7 @@ public enum Launcher {
   }
 
   private static let pythonModules = ["launch", "handler", "json", "reuse", "unawaited", "tasks"]
-    .map {
-      "carillon_\($0).py"
-    }
+    .map { "carillon_\($0).py" }
 
   /// The files that `call` needs, by name.
   static var callingFiles: [String: Bytes] {

@@ -47,6 +47,18 @@ class Editions(NodeCase):
         refused = self.api.ask("POST", "/jobs", {"name": "k", "command": "x", "edition": 2026})
         self.assertIn("unknown edition '2026': use 2027", str(refused.json))
 
+    def test_a_prune_that_strands_work_needs_a_flag_only_in_the_edition(self):
+        flags = "--owner", "shop", "--prune", "--yes"
+        for name, top in ("plain", ""), ("strict", "edition: 2027\n"):
+            self.apply(top + f"jobs: [{{name: {name}, handler: h}}]", *flags)
+            self.execute(name)
+            more = ["--orphan"] * bool(top)
+            if top:
+                refused = self.apply("[]", *flags, status=None)
+                self.assertTrue(refused.returncode and "add --orphan" in refused.stderr)
+            said = self.apply("[]", *flags, *more).stderr
+            self.assertEqual(said.count("waiting execution"), 1, said)
+
     def test_a_file_means_the_same_everywhere(self):
         self.worker("w")
         warned = self.apply(FLOW, CARILLON_EDITION="2027").stderr

@@ -77,6 +77,15 @@ class MistakeTests(NodeCase):
             ended = self.ended(self.execute(job))
             self.assertEqual((ended["state"], ended["attempt"]), ("FAILED", 1))
 
+    def test_a_list_shows_only_the_first_line_of_an_error(self):
+        files = {"a.py": "def f(c): raise OSError('summary\\ndetails')"}
+        files["module.json"] = manifest({"py": "a.py#f"})
+        self.ctl("module", "apply", write(self.folder / "m", files))
+        self.worker("w", "--worker-path", PATH)
+        execution = self.ended(self.execute("py"))["id"]
+        self.assertRegex(self.ctl("execution", "list").stdout, r"summary *\n")
+        self.assertIn("details", self.ctl("execution", "get", execution).stdout)
+
     def test_javascript_that_only_node_reads_is_applied(self):
         files = {
             "a.js": "var package = 1;\nexports.f = () => package",

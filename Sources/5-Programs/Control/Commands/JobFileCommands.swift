@@ -265,8 +265,9 @@ struct JobApply: ClusterCommand {
       'clusterctl consumer update \($0.name) --job JOB'
       """
     }
-    let isWaiting = job.counts.contains { $0.name == "WAITING" && $0.count > 0 }
-    if isWaiting, !job.hasWarning(.workOrphaned) {
+    if let orphaned = job.codedWarnings.first(where: { $0.code == .workOrphaned }) {
+      warnings.append(orphaned.message)
+    } else if job.counts.contains(where: { $0.name == "WAITING" && $0.count > 0 }) {
       warnings.append(
         """
         job \(job.name) has waiting executions, which may still run after it is deleted: \
