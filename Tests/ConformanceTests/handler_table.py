@@ -84,6 +84,10 @@ ROWS = [
     ),
     Row("unawaited", "asyncio.create_task(asyncio.to_thread(work, 0.3)); await asyncio.sleep(0)", "work(0.3)", Outcome(finished=1)),
     Row("unawaited-late-exception", "asyncio.gather(fail(0.2)); await asyncio.sleep(0)", "[1].forEach(async () => (await sleep(200)).a)", RETRIED),
+    Row(
+        "failed-branch", "await asyncio.gather(asyncio.to_thread(work, 1.5), fail())", "await Promise.all([work(1.5), Promise.reject(new Error('a'))])",
+        replace(RETRIED, finished=2), differs=(("module.js",), RETRIED, KILLED[2]),
+    ),
     Row("never-awaited", "fail()", None, RETRIED),
     Row(
         "unawaited-and-allowed", "asyncio.create_task(fail(0.2)); await asyncio.sleep(0)", "sleep(200).then(() => null.a)",

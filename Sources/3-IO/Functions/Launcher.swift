@@ -29,7 +29,7 @@ public enum Launcher {
   /// The files that `call` needs, by name.
   static var callingFiles: [String: Bytes] {
     let names =
-      pythonModules + ["launch.py"]
+      pythonModules + ["launch.py", "conversations.cjs"]
       + ["launch", "context", "compile", "reuse", "unawaited"].map { "\($0).mjs" }
     return Dictionary(uniqueKeysWithValues: names.map { ($0, Bytes(asset($0).utf8)) })
   }

@@ -143,6 +143,28 @@ class Errors(ProjectCase):
             result = self.finished(task.enqueue())
             self.assertEqual((result.status, result.attempts, seen[-1]), (status, 1, status), task)
 
+    def test_async_tasks_share_an_event_loop_in_the_edition(self):
+        app = self.deploy("""
+            import asyncio
+            from carillon.django.models import UnsentTask
+            async def note():
+                calls.append(asyncio.get_running_loop())
+                return await UnsentTask.objects.acount() >= 0
+            @job(edition=2027)
+            @task
+            async def shared():
+                return await note()
+            @task
+            async def apart():
+                return await note()
+        """)
+        self.start_worker()
+        for task, loops in (app.shared, 1), (app.apart, 3):
+            app.calls.clear()
+            for _ in range(3):
+                self.assertTrue(self.finished(task.enqueue()).return_value)
+            self.assertEqual(len(set(app.calls)), loops)
+
     def test_a_drain_that_fails_a_task_is_named_in_its_error(self):
         app = self.deploy(BLOCKING.format('retry={"on_lost": "fail"}, kill_grace=0.1'))
         worker, result = self.start_worker(), app.work.enqueue()

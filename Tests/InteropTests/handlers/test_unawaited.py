@@ -17,6 +17,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 const mark = () => console.log("MARK"), boom = () => { throw new Error("boom"); };
 const later = async (action) => { await sleep(200); action(); };
+const ask = (socket, done) => socket.once("data", done).write("GET / HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n");
 const forever = async () => { for (;;) await sleep(50); };
 %s
 export default async function (c) { const { url, port } = c.payload; %s; return 1; }
@@ -49,6 +50,9 @@ CASES = [
     ("js", DONE, "setTimeout(mark, 200)"),
     ("js", DONE, "promisify(pbkdf2)('a', 'b', 3e5, 32, 'sha256').then(mark)", "setInterval(() => {}, 1e6)"),
     ("js", DONE, "Promise.race([1, sleep(6e4)]); later(() => later(mark))"),
+    ("js", DONE, "ask(net.connect(port, '127.0.0.1'), mark)"),
+    ("js", FAILS, "const s = net.connect(port, '127.0.0.1'); await sleep(1100); new Promise((_, no) => ask(s, () => no(Error('boom'))))"),
+    ("js", IGNORED, "await Promise.race([sleep(1), (async () => { await sleep(3000); mark(); })()])"),
     ("js", FAILS, "later(boom)"),
     ("js", FAILS, "setImmediate(() => setImmediate(() => setImmediate(boom)))"),
     ("js", FAILS, "Promise.resolve().then(() => setTimeout(boom, 100))"),

@@ -87,6 +87,10 @@ class Call {
         if (promises.length > 0) await settle(promises);
         if (work?.isOpen) await this.#finish(work);
         return value;
+      } catch (error) {
+        // The other branches of a failed `Promise.all` must not run beside the retry.
+        if (awaitWork && work?.isOpen) await this.#finish(work);
+        throw error;
       } finally {
         this.wasAborted = this.controller.signal.aborted;
       }

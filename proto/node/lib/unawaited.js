@@ -8,6 +8,7 @@ const { AsyncLocalStorage, createHook } = require("node:async_hooks");
 const diagnostics = require("node:diagnostics_channel");
 const { Socket } = require("node:net");
 const { promiseHooks } = require("node:v8");
+const { Conversations } = require("./conversations");
 const { now, sleep } = require("./time");
 
 const POLL_SECONDS = 0.005;
@@ -28,13 +29,16 @@ const REQUEST = /^(FSREQCALLBACK|FSREQPROMISE)$|(REQ|CONNECT|QUERY)WRAP$/;
 const current = new AsyncLocalStorage();
 /** @type {Map<unknown, Resource>} */
 const resources = new Map();
-/** @type {WeakMap<object, { work: Work, parent: object }>} */
+/** @type {WeakMap<object, { work: Work, parent?: object }>} */
 const promises = new WeakMap();
 /** @type {Function | undefined} */
 let stopPromiseHooks;
+/** The promises since the last callback of a promise, oldest first. @type {object[]} */
+let recent = [];
 let [openCount, isRacing] = [0, false];
 
 const always = () => true;
+const clearRecent = () => void (recent.length > 0 && (recent = []));
 
 function openWork() {
   const work = current.getStore();
@@ -84,12 +88,13 @@ const resourceHooks = createHook({ init: onResource, destroy: ended });
 
 /** Only a promise with a parent stands for code that has yet to run. @param {object} promise @param {object} parent */
 function onPromise(promise, parent) {
-  const work = parent && !isRacing && openWork();
+  const work = !isRacing && openWork();
   if (!work) return;
   // `fetch` leaves promises of its own behind if nobody reads the response's body.
   if (work.fetchCount > 0 && isCalledByNode(stackBelow(onPromise))) return;
   promises.set(promise, { work, parent });
-  work.promiseCount += 1;
+  if (recent.length < 1000) recent.push(promise);
+  work[parent ? "promiseCount" : "bareCount"] += 1;
 }
 
 /** Returns the promise's parent, if the promise was tracked. @param {object} promise */
@@ -97,8 +102,8 @@ function forget(promise) {
   const entry = promises.get(promise);
   if (!entry) return undefined;
   promises.delete(promise);
-  entry.work.promiseCount -= 1;
-  entry.work.hasProgressed = true;
+  entry.work[entry.parent ? "promiseCount" : "bareCount"] -= 1;
+  entry.work.hasProgressed ||= Boolean(entry.parent);
   return entry.parent;
 }
 
@@ -109,6 +114,9 @@ function install() {
     const original = /** @type {Function} */ (Promise[name]);
     Promise[name] = function (/** @type {any} */ values) {
       if (!openWork() || !Array.isArray(values)) return original.call(this, values);
+      // An async function's promise has no link to its first `await`, but is created just before it.
+      const first = recent.findIndex((one) => values.includes(one));
+      if (first >= 0) recent.splice(first).forEach(forget);
       for (let one of values) while (one) one = forget(one);
       isRacing = true;
       try {
@@ -119,9 +127,14 @@ function install() {
     };
   }
   // A pool's connection may be older than the call. It is a source from a write until its answer has arrived.
-  const { write } = Socket.prototype;
+  const { write, connect } = Socket.prototype;
+  Socket.prototype.connect = function (/** @type {any[]} */ ...values) {
+    openWork()?.conversations.ask(this, true);
+    return Reflect.apply(connect, this, values);
+  };
   Socket.prototype.write = function (/** @type {any[]} */ ...values) {
     const work = openWork();
+    work?.conversations.ask(this, false);
     if (work && !("_isStdio" in this)) {
       let [bytes, end] = [this.bytesRead, Infinity];
       work.add(this, false, () => {
@@ -156,6 +169,9 @@ class Work {
   /** The keys of its resources. @type {Set<unknown>} */
   keys = new Set();
   promiseCount = 0;
+  /** The pending promises without a parent. */
+  bareCount = 0;
+  conversations = new Conversations();
   fetchCount = 0;
   isOpen = false;
   hasReturned = false;
@@ -172,8 +188,9 @@ class Work {
     if (!stopPromiseHooks) install();
     if (++openCount === 1) {
       resourceHooks.enable();
-      stopPromiseHooks = promiseHooks.createHook({ init: onPromise, settled: forget });
+      stopPromiseHooks = promiseHooks.createHook({ init: onPromise, settled: forget, before: clearRecent });
     }
+    clearRecent();
     return current.run(this, start);
   }
 
@@ -194,6 +211,7 @@ class Work {
    */
   async finish(end = Infinity, givesUp = () => false) {
     this.hasReturned = true;
+    this.conversations.dropEnded();
     for (let wasBusy = false, busyTime = now(); this.isOpen; await sleep(POLL_SECONDS)) {
       const active = [...this.keys].flatMap((key) => resources.get(key) ?? []).filter((one) => one.isActive());
       const timely = active.filter(({ time = 0 }) => time < end);
@@ -201,6 +219,7 @@ class Work {
       const isBusy =
         (this.style === "callbacks" && active.length > 0) ||
         timely.some(({ isWork }) => isWork) ||
+        this.conversations.areBusy(this.bareCount > 0) ||
         (isWaiting && (this.style !== "unknown" || timely.length > 0));
       if (isBusy || this.hasProgressed) busyTime = now();
       // The work must look finished twice, because a child process ends shortly before its callback runs.
@@ -218,6 +237,7 @@ class Work {
     this.keys.forEach(ended);
     if (--openCount > 0) return;
     resourceHooks.disable();
+    clearRecent();
     stopPromiseHooks?.();
   }
 }

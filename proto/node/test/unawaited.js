@@ -15,8 +15,9 @@ const client = new Client();
 const boom = () => assert.fail("boom");
 const later = (action) => sleep(300).then(action);
 const poll = () => setTimeout(poll, 50);
-let url, port, pooled;
-const query = (socket) => socket.write("GET / HTTP/1.1\r\nHost: a\r\n\r\n") && once(socket, "data");
+let url, port, pooled, kept;
+const request = (socket) => (socket.write("GET / HTTP/1.1\r\nHost: a\r\n\r\n"), socket);
+const query = (socket) => once(request(socket), "data");
 
 /** Each case has an outcome and a function, whose argument marks the work as done. */
 const AWAITED = [
@@ -29,11 +30,14 @@ const AWAITED = [
   ["done", (mark) => void (Promise.race([1, sleep(6e4)]), later(() => later(mark)))],
   ["done", (mark) => void query(pooled).then(mark)],
   ["done", (mark) => void client.call("ListJobs").then(mark)],
+  ["done", (mark) => void net.connect(port, "127.0.0.1").once("data", mark).write("GET / HTTP/1.0\r\n\r\n")],
+  ["boom", () => void new Promise((_, no) => request(kept).once("data", () => no(new Error("boom"))))],
+  ["ignored", (mark) => Promise.race([sleep(1), (async () => mark(await sleep(3000)))()])],
   ["boom", () => void later(boom)],
   ["boom", () => void setImmediate(() => setImmediate(() => setImmediate(boom)))],
   ["boom", () => void Promise.resolve().then(() => setTimeout(boom, 100))],
   ["ignored", () => void later(boom).catch(() => {})],
-  ["ignored", (mark) => void (net.connect(port, "127.0.0.1"), setInterval(mark, 1900))],
+  ["ignored", (mark) => void (net.connect(port, "127.0.0.1"), setInterval(mark, 5000))],
   ["ignored", () => query(net.connect(port, "127.0.0.1")).then(() => 1)],
   ["ignored", async () => void (await (await fetch(url)).text(), await fetch(url))],
   ["ignored", (mark) => Promise.race([1, sleep(8e3).then(boom), new Promise((r) => setTimeout(r, 1900)).then(mark)])],
@@ -62,6 +66,7 @@ async function check(cases, options) {
   await once(server.listen(0, "127.0.0.1"), "listening");
   port = server.address().port;
   [url, pooled] = [`http://127.0.0.1:${port}`, net.connect(port, "127.0.0.1")];
+  kept = net.connect(port, "127.0.0.1");
   const worker = new Worker({ concurrency: 30, onWarning() {} });
   const ids = [];
   for (const [index, [, body]] of cases.entries()) {

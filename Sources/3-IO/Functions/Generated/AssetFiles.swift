@@ -2918,7 +2918,9 @@ export function acceptCall(variables) {
 import { AsyncLocalStorage, createHook } from "node:async_hooks";
 import { ChildProcess } from "node:child_process";
 import diagnostics from "node:diagnostics_channel";
+import { Socket } from "node:net";
 import { promiseHooks } from "node:v8";
+import shared from "./conversations.cjs";
 
 const FILE_OPERATION = /^(FSReq|CloseReq)/;
 const OPERATION = /^(FSReq|CloseReq|Immediate|Get\w+ReqWrap|\w*ConnectWrap|\w*WriteWrap)/;
@@ -2930,6 +2932,8 @@ const resources = () => process.getActiveResourcesInfo();
 const count = (kinds, pattern) => kinds.filter((kind) => pattern.test(kind)).length;
 let isWatching = false;
 let isRacing = false;
+/** The promises since the last callback of a promise, oldest first. */
+let recent = [];
 
 /** Runs when the event loop has nothing left to do. */
 export const idle = { listener: null };
@@ -2937,7 +2941,8 @@ export const idle = { listener: null };
 function watch() {
   isWatching = true;
   promiseHooks.createHook({
-    init: (promise, parent) => parent && !isRacing && current.getStore()?.add(promise, parent),
+    init: (promise, parent) => !isRacing && current.getStore()?.add(promise, parent),
+    before: () => recent.length > 0 && (recent = []),
     settled: (promise) => Work.active?.remove(promise),
   });
   createHook({ init: (_, type, __, timer) => type === "Timeout" && current.getStore()?.addTimer(timer) }).enable();
@@ -2949,12 +2954,22 @@ function watch() {
     current.getStore()?.children.add(this);
     return result;
   };
+  for (const name of ["connect", "write"]) {
+    const original = Socket.prototype[name];
+    Socket.prototype[name] = function (...values) {
+      current.getStore()?.conversations.ask(this, name === "connect");
+      return original.apply(this, values);
+    };
+  }
   // The losers of a race are abandoned on purpose.
   for (const name of ["race", "any"]) {
     const original = Promise[name];
     Promise[name] = function (values) {
       if (typeof values?.[Symbol.iterator] !== "function") return original.call(this, values);
       const all = [...values];
+      // An async function's promise has no link to its first `await`, but is created just before it.
+      const first = recent.findIndex((one) => all.includes(one));
+      if (first >= 0) for (const one of recent.splice(first)) Work.active?.remove(one);
       for (let one of all) while (one) one = Work.active?.remove(one);
       isRacing = true;
       try {
@@ -2996,6 +3011,8 @@ export class Work {
   #timers = new Pending(({ timer }) => !timer._destroyed);
   #parents = new WeakMap();
   #promises = 0;
+  #barePromises = 0;
+  conversations = new shared.Conversations();
   #hasReturned = false;
   #maxTimer;
 
@@ -3020,13 +3037,17 @@ export class Work {
   add(promise, parent) {
     if (Work.active !== this) return;
     this.#parents.set(promise, parent);
-    this.#promises += 1;
+    if (recent.length < 1000) recent.push(promise);
+    if (parent) this.#promises += 1;
+    else this.#barePromises += 1;
   }
 
   /** Returns the promise's parent, if the promise was pending. */
   remove(promise) {
     const parent = this.#parents.get(promise);
-    if (this.#parents.delete(promise)) this.#promises -= 1;
+    if (!this.#parents.delete(promise)) return undefined;
+    if (parent) this.#promises -= 1;
+    else this.#barePromises -= 1;
     return parent;
   }
 
@@ -3044,6 +3065,7 @@ export class Work {
   async finish(seconds, signal) {
     await new Promise((resolve) => setImmediate(resolve));
     this.#hasReturned = true;
+    this.conversations.dropEnded();
     const end = performance.now() + seconds * 1000;
     // One operation often starts the next in a later turn of the event loop.
     for (let quiet = 0; !signal.aborted; ) {
@@ -3052,6 +3074,7 @@ export class Work {
       const isBusy =
         count(kinds, OPERATION) > 0 ||
         this.children.list().some((child) => child._handle?.hasRef() ?? true) ||
+        this.conversations.areBusy(this.#barePromises > 0) ||
         this.requests.list().length > 0 ||
         timers.some(({ isWork, time }) => isWork && time < end);
       if (!isBusy && this.#promises === 0) {

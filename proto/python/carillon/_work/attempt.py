@@ -22,6 +22,8 @@ class Attempt:
 
     # The handler sets these.
     masker: Masker
+    #: Runs a coroutine on the worker's event loop, and returns its result.
+    wait: Callable[[Any], Any]
     log: Log | None = None
     progress: tuple[int, str] | None = None
     #: Counts log writes and progress reports, to detect a stalled handler.

@@ -78,6 +78,9 @@ class Coroutines:
             except (Exception, SystemExit, asyncio.CancelledError) as error:
                 if self._cancels_tasks:  # Otherwise they would run beside the retry.
                     await cancel_tasks(work, "the failed handler")
+                elif not was_cancelled:
+                    with contextlib.suppress(Exception, asyncio.CancelledError):
+                        await work.finish()  # The other branches of a failed `gather` still run.
                 # A SystemExit that left the task would end the program's loop.
                 return None, error
             finally:

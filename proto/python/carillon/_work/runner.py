@@ -79,9 +79,11 @@ class Runner:
         work = Work(lease.await_work, deadline, partial(attempt.write, stream=api.LogLine.STDERR))
         if work.is_awaited:
             watch_coroutines(warnings)
+        attempt.wait = partial(self._wait, attempt=attempt)
         recording = current.set(work)
         end = self._call(function, types, context, attempt, work)
         work.close()
+        del attempt.wait  # It refers to the attempt, which must be freed with its payload.
         current.reset(recording)
         output.with_secrets.pop(attempt, None)
         if attempt.log:
@@ -125,9 +127,7 @@ class Runner:
             except Exception as error:
                 self.service._show_to_hooks(error, context)
                 raise
-            return self.service._call(
-                function, context, lambda one: self._wait(one, attempt), finish
-            )
+            return self.service._call(function, context, attempt.wait, finish)
         except BaseException as error:
             # The outcome that `finish` has chosen stays, even if a hook has replaced the exception.
             if end is not None and end.HasField("fail"):

@@ -13,7 +13,7 @@ from .._service import Service
 def manage_connections(service: Service[Any]) -> None:
     """Gives each call of a handler of a `Worker` or `ConsumerRunner` its own database connections."""
     service._hooks.append(_closing)  # Unlike the hooks of `around`, this one undoes no work.
-    service.around_async(_closing_async)
+    service.around_async(own_connections)
 
 
 def close_connections() -> None:
@@ -33,7 +33,7 @@ def _closing(_: object) -> Iterator[None]:
 
 
 @contextlib.asynccontextmanager
-async def _closing_async(_: object) -> AsyncIterator[None]:
+async def own_connections(_: object) -> AsyncIterator[None]:
     # Without this context, the queries of all coroutines share one thread and its connection.
     async with ThreadSensitiveContext():
         try:

@@ -25,6 +25,8 @@ from .._values import sendable
 from .._work import coroutines, records
 from .._work.runner import _DEFAULT_RESULT_BYTES
 from . import _results as results
+from ._connections import own_connections
+from ._jobs import options_of
 from ._tasks import check_arguments, is_argument_error, running
 
 #: How long a task waits for a worker that accepts its arguments, and how often it is offered again.
@@ -125,7 +127,9 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
     first = [TaskContext(task_result=result)] if task.takes_context else []
     value = task.func(*first, *result.args, **result.kwargs)
     # A regular decorator can hide that the function is async, so only the value tells.
-    if inspect.isawaitable(value):
+    if inspect.isawaitable(value) and _shares_loop(task):
+        value = context._attempt.wait(_with_connections(value))
+    elif inspect.isawaitable(value):
         # Under `async_to_sync`, a coroutine's queries run in this thread, and use its connections.
         value = async_to_sync(_cancellable)(value, context)
     if work := _unawaited.current.get():
@@ -144,6 +148,20 @@ def _call(result: TaskResult[..., Any], context: Context) -> Any:
         context.no_retry()  # The task has done its work, which a retry would repeat.
         raise
     return value
+
+
+def _shares_loop(task: Task[..., Any]) -> bool:
+    """A client at the top of a module works only on the event loop on which it was first used."""
+    options = task.get_backend().options
+    choice = options["SHARE_LOOP"]
+    return str(options_of(task, options)["edition"]) == "2027" if choice is None else bool(choice)
+
+
+async def _with_connections(awaitable: Awaitable[Any]) -> Any:
+    async with own_connections(None):
+        value = await awaitable
+        await coroutines.finish_work()
+        return value
 
 
 async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
@@ -173,6 +191,8 @@ async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
         if not was_cancelled:  # The coroutine has done all its work, so its outcome counts.
             attempt.cancel_task = None
         await coroutines.cancel_tasks(work, "the task")
+        while was_cancelled and work.threads:  # They must not run beside a retry.
+            await asyncio.sleep(0.01)
 
 
 def _finish(result: TaskResult[..., Any], context: Context, status: TaskResultStatus) -> None:

@@ -38,6 +38,7 @@ _DEFAULTS = {
     "IMPORTS": [],
     "JOBS": {},
     "EDITION": None,
+    "SHARE_LOOP": None,
 }
 _NAME = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,127}")
 #: Django creates a backend for each thread, but a process needs only one client for the same options.

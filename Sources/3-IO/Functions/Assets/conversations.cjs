@@ -1,0 +1,1 @@
+../../../../proto/node/lib/conversations.js
