@@ -222,7 +222,7 @@ import YAML
 
   @Test func upgradeKeepsThePartsOfAListenerThatAnEarlierReleaseDeployed() {
     let stored = StoredJobs(declared: ["on"], events: ["on": "execution.failed"])
-    let lines = JobUpgrade.lines(for: Job(name: "on", handler: "on.sh"), in: stored)
+    let lines = JobUpgrade.lines(for: Job(name: "on", module: "m", handler: "on.sh"), in: stored)
     #expect(lines.map { $0.prefix { $0 != ":" } } == ["edition", "includeParts"])
   }
 
