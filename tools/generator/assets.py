@@ -2,7 +2,10 @@
 
 from pathlib import Path
 
-SUFFIXES = {"4-Runtime/Console": (".css", ".js", ".svg"), "3-IO/Functions": (".mjs", ".py", ".ts")}
+SUFFIXES = {
+    "4-Runtime/Console": (".css", ".js", ".svg"),
+    "3-IO/Functions": (".cjs", ".mjs", ".py", ".ts"),
+}
 
 
 def assets() -> dict[str, str]:
