@@ -3,18 +3,22 @@
 # When this process exits, the kernel kills all others.
 
 # The launcher mounts a file system of its own there, which disappears with the container.
-folder=/.carillon/files collectors='' is_stopped_from_outside=''
+folder=/.carillon/files collectors='' is_stopped_from_outside='' is_in_pod=''
+
+# A container that shares the host's process IDs would see the host's processes.
+has_own_process_ids() { [ $$ = 1 ] || [ -n "$is_in_pod" ]; }
 
 find_left() {
   left=''
-  # A container that shares the host's process IDs would list the host's processes.
-  [ $$ = 1 ] || return
+  has_own_process_ids || return
   # One pass can miss a process that forks and exits meanwhile, as a daemon does.
   for _ in 1 2; do
     for file in /proc/[0-9]*/stat; do
       read -r pid line <"$file" || continue
       # The parent is 0 for this process, and for those of `podman exec`.
       case ${line##*) } in Z* | ?' 0 '*) continue ;; esac
+      # In a pod, session 1 is that of the first process, which only waits.
+      case $is_in_pod${line##*) } in 1?' 1 1 1 '*) continue ;; esac
       for collector in $collectors; do
         case "$pid ${line##*) }" in "$collector "* | "$pid "?" $collector "*) continue 2 ;; esac
       done
@@ -37,7 +41,7 @@ interrupt() {
     [ $? != 137 ] || is_stopped_from_outside=1
   fi
   # -1 includes other sessions, but is safe only if the container has its own process IDs.
-  if [ $$ = 1 ]; then kill -TERM -1; else kill -TERM 0; fi
+  if has_own_process_ids; then kill -TERM -1; else kill -TERM 0; fi
 }
 
 # The engine does not always forward the launcher's SIGTERM, so that also arrives as a line on standard input.
