@@ -1,3 +1,4 @@
+# Generated from cluster/helm/carillon by tools/generate. Edit only your own copy.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

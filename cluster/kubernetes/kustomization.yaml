@@ -1,4 +1,4 @@
-# Three nodes and two workers (docs/operate/containers.md):
+# Three nodes and two workers (docs/operate/kubernetes.md):
 #
 #   kubectl apply --kustomize cluster/kubernetes
 #   cluster/kubernetes/certificates pki | kubectl apply --server-side --filename -
@@ -12,8 +12,12 @@ resources:
   - disruption-budget.yaml
   - network-policy.yaml
   - workers.yaml
+  # Add one of these only while you need it. Each has a Job that waits until you scale the nodes to 0.
+  # - recovery/restore.yaml
+  # - recovery/recover.yaml
 images:
   # Carillon is not published in a public registry, so set this to the image that you have pushed.
+  # Give each build a new tag, because Kubernetes updates the pods only when the image's name changes.
   - name: carillon
     newName: registry.example.org/carillon
     newTag: local

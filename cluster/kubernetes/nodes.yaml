@@ -1,3 +1,4 @@
+# Generated from cluster/helm/carillon by tools/generate. Edit only your own copy.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -5,8 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: carillon
 spec:
-  # If you change this, also update CARILLON_JOIN, the certificates and the Prometheus targets.
-  # See "Scaling" in docs/operate/containers.md.
+  # CARILLON_JOIN and the certificates must cover this many nodes. See "Scaling" in docs/operate/kubernetes.md.
   replicas: 3
   serviceName: carillon-nodes
   # A node cannot become ready on its own, so the pods must start in parallel.
@@ -26,14 +26,14 @@ spec:
       # Covers the preStop hook (up to 240 s, one final check, and 5 s of sleep) plus 10 s for open calls.
       terminationGracePeriodSeconds: 300
       automountServiceAccountToken: false
-      # Service links would define variables that begin with CARILLON_ and clash with the node's settings.
+      # Service links would define variables that begin with CARILLON_ and clash with Carillon's settings.
       enableServiceLinks: false
       securityContext:
-        runAsNonRoot: true
-        runAsUser: 7600
-        runAsGroup: 7600
         fsGroup: 7600
         fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 7600
+        runAsNonRoot: true
+        runAsUser: 7600
         seccompProfile:
           type: RuntimeDefault
       affinity:
@@ -55,6 +55,16 @@ spec:
       containers:
         - name: clusterd
           image: carillon
+          resources:
+            requests:
+              cpu: 250m
+              memory: 512Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+              - ALL
+            readOnlyRootFilesystem: true
           env:
             - name: CARILLON_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
@@ -64,7 +74,7 @@ spec:
               value: carillon-nodes.$(NAMESPACE).svc
             - name: CARILLON_FOUNDER
               value: carillon-0
-            # List all nodes here. The founder asks them whether a cluster already exists.
+            # Lists all nodes, because the founder asks them whether a cluster already exists.
             - name: CARILLON_JOIN
               value: carillon-0.$(DOMAIN):7600,carillon-1.$(DOMAIN):7600,carillon-2.$(DOMAIN):7600
             - name: CARILLON_ADVERTISE
@@ -112,13 +122,6 @@ spec:
             preStop:
               exec:
                 command: [sh, -c, carillon-prestop 240 && sleep 5]
-          resources:
-            requests: {cpu: 250m, memory: 512Mi}
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities:
-              drop: [ALL]
           volumeMounts:
             - {name: data, mountPath: /var/lib/carillon}
             - {name: tls, mountPath: /etc/carillon/tls, readOnly: true}

@@ -1,3 +1,4 @@
+# Generated from cluster/helm/carillon by tools/generate. Edit only your own copy.
 # Gives each node a DNS name, such as carillon-0.carillon-nodes.NAMESPACE.svc.
 apiVersion: v1
 kind: Service

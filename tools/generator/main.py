@@ -10,6 +10,7 @@ import carriers
 import comments
 import forms
 import job_fields
+import manifests
 import methods
 import metrics
 import model
@@ -104,6 +105,12 @@ def main(arguments):
     except job_fields.DeclarationError as error:
         print(f"{error}\nsee 'To add a field to a job' in proto/README.md", file=sys.stderr)
         return 65
+    try:
+        outputs.update(manifests.outputs())
+        here.update(manifests.present())
+    except manifests.HelmMissing as error:
+        # Tests/ChartTests fails without Helm, so stale manifests cannot pass CI.
+        print(f"skipped {manifests.FOLDER}, which needs Helm: {error}", file=sys.stderr)
     stale = sorted(
         path for path in outputs.keys() | here.keys() if outputs.get(path) != here.get(path)
     )

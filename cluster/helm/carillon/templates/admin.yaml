@@ -1,0 +1,118 @@
+{{- if .Values.admin.enabled }}
+{{- $name := include "carillon.fullname" . }}
+{{- $admin := .Values.admin }}
+{{- $generatesCertificates := eq .Values.tls.source "generated" }}
+{{- $holders := include "carillon.tokenHolders" . }}
+{{- $scripts := (.Files.Glob "files/admin/*").AsConfig }}
+{{- $writable := list (print $name "-admin-token") }}
+{{- range splitList " " $holders | compact }}{{ $writable = append $writable (printf "%s-%s-token" $name .) }}{{ end }}
+{{- if $generatesCertificates }}{{ $writable = append $writable (print $name "-tls") }}{{ end -}}
+# The admin pod creates the Secrets instead of Helm, so that no upgrade, rollback or uninstallation can replace
+# or delete them, and so that rendering the chart needs no cluster and always gives the same result.
+apiVersion: apps/v1
+kind: Deployment
+{{ include "carillon.metadata" (list . "-admin") }}
+spec:
+  replicas: 1
+  # Two pods with different values would undo each other's changes.
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      {{- include "carillon.selector" (list . "admin") | nindent 6 }}
+  template:
+    {{- include "carillon.podMetadata" (list . "admin" $admin (dict "checksum/scripts" (sha256sum $scripts))) | nindent 4 }}
+    spec:
+      serviceAccountName: {{ $name }}-admin
+      automountServiceAccountToken: true
+      {{- include "carillon.podFields" (list . $admin) | nindent 6 }}
+      containers:
+        - name: admin
+          {{- include "carillon.containerFields" (list . $admin) | nindent 10 }}
+          command: [tini, -g, --, /etc/carillon/scripts/loop]
+          env:
+            {{- include "carillon.endpoints" . | nindent 12 }}
+            - name: CARILLON_TLS_AUTHORITY
+              value: {{ ternary "/var/lib/carillon" "/etc/carillon/tls" $generatesCertificates }}/authority.pem
+            - {name: HOME, value: /var/lib/carillon}
+            - {name: NAME, value: {{ quote $name }}}
+            - name: SELECTOR
+              value: app.kubernetes.io/name={{ include "carillon.name" . }},app.kubernetes.io/instance={{ .Release.Name }}
+            - {name: ACCESS_CONTROL, value: {{ quote .Values.access.enabled }}}
+            - {name: TOKEN_HOLDERS, value: {{ quote $holders }}}
+            {{- if include "carillon.generatesKey" . }}
+            - {name: GENERATE_KEY, value: "true"}
+            {{- end }}
+            {{- if $generatesCertificates }}
+            # Covers the largest cluster, so that a new node never waits for its certificate.
+            - name: CERTIFICATES
+              value: |-
+                {{- range until 7 }}
+                {{ $name }}-{{ . }}={{ include "carillon.certificateHosts" (list $ .) }}
+                {{- end }}
+            {{- end }}
+            {{- include "carillon.moreContainerItems" $admin.extraEnv }}
+          readinessProbe:
+            exec:
+              command: [test, -e, /tmp/ready]
+            periodSeconds: 3
+            timeoutSeconds: 4
+          volumeMounts:
+            - {name: home, mountPath: /var/lib/carillon}
+            - {name: tmp, mountPath: /tmp}
+            - {name: scripts, mountPath: /etc/carillon/scripts, readOnly: true}
+            {{- if not $generatesCertificates }}
+            - {name: authority, mountPath: /etc/carillon/tls, readOnly: true}
+            {{- end }}
+            {{- if .Values.backup.enabled }}
+            - {name: backups, mountPath: /backups}
+            {{- end }}
+            {{- include "carillon.moreContainerItems" $admin.extraVolumeMounts }}
+      volumes:
+        # The login and the copies of keys stay off the machine's disk.
+        - name: home
+          emptyDir: {medium: Memory}
+        - name: tmp
+          emptyDir: {}
+        - name: scripts
+          configMap: {name: {{ $name }}-admin, defaultMode: 365}  # 0555
+        {{- if not $generatesCertificates }}
+        {{- include "carillon.authorityVolume" . | nindent 8 }}
+        {{- end }}
+        {{- if .Values.backup.enabled }}
+        - name: backups
+          persistentVolumeClaim: {claimName: {{ .Values.backup.existingClaim | default (print $name "-backups") | quote }}}
+        {{- end }}
+        {{- include "carillon.morePodItems" $admin.extraVolumes }}
+---
+apiVersion: v1
+kind: ConfigMap
+{{ include "carillon.metadata" (list . "-admin") }}
+data:
+  {{- $scripts | nindent 2 }}
+---
+{{ include "carillon.account" (list . "-admin") }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+{{ include "carillon.metadata" (list . "-admin") }}
+rules:
+  - {apiGroups: [""], resources: [secrets], verbs: [create]}
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: {{ toJson $writable }}
+    verbs: [get, update]
+  {{- if or $generatesCertificates (include "carillon.generatesKey" .) }}
+  # The key for secrets and the CA can be created, but never changed.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [{{ $name }}-key, {{ $name }}-ca, {{ $name }}-tls]
+    verbs: [get]
+  {{- end }}
+  - {apiGroups: [""], resources: [pods], verbs: [list]}
+  # Workers read their token only when they start.
+  - apiGroups: [apps]
+    resources: [deployments]
+    resourceNames: [{{ $name }}-worker, {{ $name }}-pod-worker]
+    verbs: [get, patch]
+{{- end }}
