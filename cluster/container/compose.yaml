@@ -4,6 +4,13 @@
 #   docker compose --file cluster/container/compose.yaml up --build --wait
 #
 # Access control is disabled by default, so the ports are published on the loopback interface only.
+#
+# These variables can be set in a file named .env next to this one:
+#
+#   CARILLON_NODE_SLOTS       The number of jobs that each node runs at once (default: 4).
+#   CARILLON_WORKER_REPLICAS  The number of worker containers (default: 0).
+#   CARILLON_WORKER_DRAIN     The seconds for which a stopping worker may finish its jobs (default: 600).
+#   CARILLON_WORKER_TOKEN     The workers' token, which they need once access control is enabled.
 name: carillon
 
 x-node: &node
@@ -28,7 +35,7 @@ x-environment: &environment
   CARILLON_LISTEN: 0.0.0.0:7600
   CARILLON_METRICS: 0.0.0.0:7690
   CARILLON_CONSOLE_HOSTS: localhost
-  CARILLON_WORKERS: "4"
+  CARILLON_WORKERS: ${CARILLON_NODE_SLOTS:-4}
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
   CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
   # Used by clusterctl inside the container.
@@ -36,7 +43,7 @@ x-environment: &environment
 
 services:
   # Creates missing certificates and renews those that expire soon. Each node receives only its own TLS key.
-  # All nodes share the encryption key for secrets.
+  # All nodes share the encryption key for secrets. The workers receive only the CA's certificate.
   certificates:
     image: carillon:local
     build: .
@@ -51,6 +58,7 @@ services:
         for node in n1 n2 n3; do
           install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /pki/secret.key /tls/$$node/
         done
+        install -m 0444 /pki/authority.pem /tls/worker/
     network_mode: none
     healthcheck:
       disable: true
@@ -58,7 +66,7 @@ services:
     cap_drop: [ALL]
     cap_add: [CHOWN, FOWNER]
     security_opt: ["no-new-privileges:true"]
-    volumes: ["pki:/pki", "n1-tls:/tls/n1", "n2-tls:/tls/n2", "n3-tls:/tls/n3"]
+    volumes: ["pki:/pki", "n1-tls:/tls/n1", "n2-tls:/tls/n2", "n3-tls:/tls/n3", "worker-tls:/tls/worker"]
 
   n1:
     <<: *node
@@ -93,6 +101,20 @@ services:
     ports: ["127.0.0.1:7603:7600", "127.0.0.1:7683:7683", "127.0.0.1:7693:7690"]
     volumes: ["n3:/var/lib/carillon", "n3-tls:/etc/carillon/tls:ro"]
 
+  # Jobs in these containers cannot reach the nodes' keys and data. A replaced worker leaves no absent host.
+  worker:
+    <<: *node
+    command: [worker, --drain, "${CARILLON_WORKER_DRAIN:-600}"]
+    # A duration is the sum of its parts. The worker needs 8 s after the drain to report results.
+    stop_grace_period: ${CARILLON_WORKER_DRAIN:-600}s15s
+    deploy:
+      replicas: ${CARILLON_WORKER_REPLICAS:-0}
+    environment:
+      CARILLON_ENDPOINTS: n1:7600,n2:7600,n3:7600
+      CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
+      CARILLON_TOKEN: ${CARILLON_WORKER_TOKEN:-}
+    volumes: ["worker-tls:/etc/carillon/tls:ro"]
+
 volumes:
   pki:
   n1:
@@ -101,3 +123,4 @@ volumes:
   n1-tls:
   n2-tls:
   n3-tls:
+  worker-tls:

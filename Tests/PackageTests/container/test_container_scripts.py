@@ -1,14 +1,14 @@
 """The image's scripts, with stand-ins for the programs that they call."""
 
+import http.server
 import signal
 import subprocess
 import tempfile
+import threading
 import unittest
 from pathlib import Path
 
-import engine
-
-SCRIPTS = engine.REPOSITORY / "cluster/container/bin"
+SCRIPTS = Path(__file__).resolve().parents[3] / "cluster/container/bin"
 NODE = {
     "CARILLON_NAME": "n1",
     "CARILLON_FOUNDER": "n1",
@@ -20,7 +20,15 @@ NODE = {
 class ScriptTests(unittest.TestCase):
     def setUp(self):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.environment = {"PATH": f"{self.folder}:/usr/bin:/bin", **NODE}
+        self.environment = {"PATH": f"{self.folder}:{SCRIPTS}:/usr/bin:/bin", **NODE}
+        self.stand_in("tini", 'shift 2; exec "$@"')
+        self.stand_in("getent", f"echo user:x:1:1::{self.folder}/home:/bin/sh")
+
+    def run_script(self, name, *arguments, input="", **variables):
+        command, environment = [SCRIPTS / name, *arguments], {**self.environment, **variables}
+        return subprocess.run(
+            command, env=environment, input=input, capture_output=True, text=True, timeout=60
+        )
 
     def stand_in(self, name, text):
         (self.folder / name).write_text(f"#!/bin/sh\n{text}\n")
@@ -37,7 +45,7 @@ class ScriptTests(unittest.TestCase):
             ({"CARILLON_NAME": "n2"}, [], ["[]"], 0),
             ({"CARILLON_NAME": "n10"}, [], ["[]"], 0),
             ({"CARILLON_FOUNDER": ""}, [], ["[]"], 0),
-            ({}, ["worker"], ["[worker]"], 0),
+            ({}, ["dev"], ["[dev]"], 0),
             ({}, ["--version"], ["[--version]"], 0),
             ({"CARILLON_NAME": ""}, [], [], 78),
             ({"CARILLON_JOIN": ""}, [], [], 78),
@@ -45,10 +53,69 @@ class ScriptTests(unittest.TestCase):
         ]
         for changes, arguments, starts, status in cases:
             with self.subTest(changes=changes, arguments=arguments):
-                environment = {**self.environment, "FOUND": "0", "PLAIN": "0", **changes}
-                script = SCRIPTS / "carillon-entrypoint"
-                done = engine.run(script, *arguments, env=environment, check=False)
+                variables = {"FOUND": "0", "PLAIN": "0", **changes}
+                done = self.run_script("carillon-entrypoint", *arguments, **variables)
                 self.assertEqual((done.stdout.splitlines(), done.returncode), (starts, status))
+
+    def test_a_worker_gets_defaults_only_for_what_the_user_has_not_set(self):
+        self.stand_in("clusterd", 'echo "$*"')
+        data, label = " --data /var/lib/carillon/worker", " --label ephemeral=true"
+        probes = r" --probes 127(\.\d+){3}:7699"
+        for arguments, labels, added in [
+            ("", "", data + label + probes),
+            (" --data=w --probes :1", "", label),
+            (" --label ghost=1 --label rack=host=1", "", data + label + probes),
+            (" --label host=db1", "", data + probes),
+            (" --label=ephemeral=false", "", data + probes),
+            (" --worker-labels a=b,host=db1", "", data + probes),
+            ("", "host=db1", data + probes),
+        ]:
+            with self.subTest(arguments=arguments, labels=labels):
+                words = ["worker", *arguments.split()]
+                done = self.run_script("carillon-entrypoint", *words, CARILLON_WORKER_LABELS=labels)
+                self.assertRegex(done.stdout, rf"\Aworker{arguments}{added}\n")
+
+    def test_the_token_reaches_a_worker_only_through_its_input(self):
+        self.stand_in("tini", 'env | grep cl_; echo "$*" | grep -o -e cl_ -e --cred.*; cat')
+        flag, certificate = "--credentials-stdin", "-----BEGIN CERTIFICATE-----"
+        for arguments, given, received in [
+            (["worker"], "", [flag, "cl_variable"]),
+            (["worker", flag], certificate, ["cl_variable", certificate]),
+            (["worker", flag], f"cl_pasted\n{certificate}", ["cl_pasted", certificate]),
+            (["worker", "--token-file", "file"], "", []),
+            (["--found"], "", []),
+        ]:
+            with self.subTest(arguments=arguments, given=given):
+                done = self.run_script(
+                    "carillon-entrypoint", *arguments, input=given, CARILLON_TOKEN="cl_variable"
+                )
+                lines = done.stdout.strip().splitlines()
+                self.assertEqual(lines[1:] if flag in arguments else lines, received)
+
+    def test_a_refused_metrics_token_is_not_taken_for_a_missing_leader(self):
+        class Leader(http.server.BaseHTTPRequestHandler):
+            def do_GET(self):
+                self.send_response(200 if self.headers["Authorization"] == "Bearer right" else 401)
+                self.end_headers()
+                self.wfile.write(b"carillon_is_leader 1\ncarillon_voters 1\n")
+
+            def log_message(self, *_):
+                pass
+
+        server = self.enterContext(http.server.HTTPServer(("127.0.0.1", 0), Leader))
+        threading.Thread(target=server.serve_forever).start()
+        self.addCleanup(server.shutdown)
+        self.stand_in("sleep", "exec /bin/sleep 0.05")
+        self.environment["CARILLON_JOIN"] = "127.0.0.1:7600"
+        self.environment["CARILLON_METRICS"] = f"0.0.0.0:{server.server_port}"
+        file = self.folder / "tokens"
+        for tokens, status in [("right", 0), ("old\r\nright\r\n", 0), ("wrong\n", 1), ("", 1)]:
+            with self.subTest(tokens):
+                file.write_text(tokens)
+                path = str(file) if tokens else ""
+                done = self.run_script("carillon-prestop", "2", CARILLON_METRICS_TOKEN_FILE=path)
+                self.assertEqual(done.returncode, status)
+                self.assertRegex(done.stdout, "refuses to show its metrics" if status else r"\A\Z")
 
     def test_a_signal_reaches_the_founder_and_its_drain_is_awaited(self):
         for number, status in [(signal.SIGTERM, 0), (signal.SIGINT, 0), (signal.SIGTERM, 78)]:
@@ -104,10 +171,7 @@ class ScriptTests(unittest.TestCase):
             for name in impaired:
                 lines.append(f'carillon_member_impaired{{member="{name}",cause="log_sync"}} 1')
             with self.subTest(lags):
-                environment = {**self.environment, "METRICS": "\n".join(lines)}
-                seconds = 2 if objection else 30
-                done = engine.run(
-                    SCRIPTS / "carillon-prestop", seconds, env=environment, check=False
-                )
+                seconds = "2" if objection else "30"
+                done = self.run_script("carillon-prestop", seconds, METRICS="\n".join(lines))
                 self.assertEqual(done.returncode, 1 if objection else 0, done.stdout)
                 self.assertIn(objection or "", done.stdout)
