@@ -65,9 +65,11 @@ class Contents(unittest.TestCase):
             self.assertNotRegex(headers, r"\.symtab|\.debug_info|path: \[[^$]")
 
     def test_launchers_are_executable_and_their_helpers_are_not(self):
-        files = (self.tree / "usr/share/carillon/launchers").iterdir()
+        files = list((self.tree / "usr/share/carillon/launchers").iterdir())
         programs = sorted(file.name for file in files if os.access(file, os.X_OK))
-        self.assertEqual(programs, ["docker", "http", "podman", "ssh"])
+        self.assertEqual(programs, ["docker", "http", "kubernetes", "podman", "ssh"])
+        tracked = run("git", "ls-files", cwd=REPOSITORY / "cluster/launchers").split()
+        self.assertCountEqual([file.name for file in files], tracked)
 
     def test_depends(self):
         depends = run("dpkg-deb", "--field", DEB, "Depends")

@@ -125,7 +125,7 @@ stage_documents() {
   tools/manual "$share/carillon/manual"
   cp $from/debian/copyright "$doc"
   # The Apache License requires these notices to be distributed with the programs.
-  for notice in "$bin"/../../checkouts/*/NOTICE.txt; do
+  for notice in "$checkouts"/*/NOTICE.txt; do
     [ ! -f "$notice" ] || { printf '==== %s\n\n' "$(basename "${notice%/*}")" && cat "$notice"; }
   done >"$doc/NOTICE"
   if [ -s "$doc/NOTICE" ]; then gzip -9n "$doc/NOTICE"; else rm "$doc/NOTICE"; fi
