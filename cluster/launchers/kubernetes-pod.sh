@@ -4,15 +4,16 @@
 templates=/etc/carillon/pod-templates
 
 # The pod's first process. It waits $1 seconds for the script, and passes SIGTERM on to it. After a script that has
-# reported its end, it stays for a while, because its own exit could cut off the output. The text must not contain
-# double quotes or backslashes, which are special in JSON, or two dollar signs in a row, which are in Kubernetes.
+# reported its end, it stays for a while, because its own exit could cut off the output. After SIGTERM it fails,
+# or the kubelet would not record an eviction. The text must not contain double quotes or backslashes, which are
+# special in JSON, or two dollar signs in a row, which are in Kubernetes.
 first_process='cd /.carillon; script=; ending=; left=$1; '
-first_process+='trap '\''ending=1; [ ! -s script ] || { read -r script <script; kill -TERM $script; }'\'' TERM; '
+first_process+='trap '\''ending=143; [ ! -s script ] || { read -r script <script; kill -TERM $script; }'\'' TERM; '
 first_process+='pause() { sleep 1 & wait $!; }; '
 first_process+='may_wait() { left=$((left - 1)); [ $left -ge 0 ] && [ x$ending = x ]; }; '
-first_process+='until [ -s script ]; do may_wait || exit 0; pause; done; read -r script <script; '
+first_process+='until [ -s script ]; do may_wait || exit 143; pause; done; read -r script <script; '
 first_process+='while kill -0 $script 2>/dev/null; do pause; done; '
-first_process+='left=60; while [ -e done ] && may_wait; do pause; done'
+first_process+='left=60; while [ -e done ] && may_wait; do pause; done; exit ${ending:-0}'
 
 # Sets `answer` to the operator's template with the attempt's settings. Every value has passed a pattern that
 # admits no quotes.
@@ -27,8 +28,10 @@ define_pod() {
   [[ $answer =~ ^Pod\ job\ ([0-9]*)$ ]] || not_started "$file must contain one Pod with a container named 'job'"
 
   # A pod can outlive all workers, so Kubernetes also enforces the timeout, a while after the worker would.
-  local own=${BASH_REMATCH[1]:-2147483647} seconds=$((${CARILLON_VAR_CARILLON_TIMEOUT_MS:-0} / 1000 + 600))
-  [[ $seconds == 600 || $seconds -ge $own ]] || limit="\"activeDeadlineSeconds\": $seconds,"
+  # A job without a timeout has one of ten years.
+  local never=$((10 * 365 * 86400)) own=${BASH_REMATCH[1]} seconds
+  seconds=$((${CARILLON_VAR_CARILLON_TIMEOUT_MS:-${never}000} / 1000 + 600))
+  [ $seconds -ge "${own:-$never}" ] || limit="\"activeDeadlineSeconds\": $seconds,"
   # As for a container, 512m means 512 MiB. Kubernetes would read it as a fraction of a byte.
   unit=${memory//[^kmgKMG]/}
   [ -z "$memory" ] || amounts="\"memory\": \"${memory%%[kmgKMG]*}${unit^}i\""

@@ -26,4 +26,7 @@ public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
   case processes
   case cpu
   case scratch
+
+  /// Entries that restrict a worker, and that no job requires.
+  public static let (launchersOnly, leaving) = ("launchers-only", "leaving")
 }

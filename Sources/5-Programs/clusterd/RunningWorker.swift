@@ -6,6 +6,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import Synchronization
+import Telemetry
 import Units
 import Worker
 
@@ -87,8 +88,15 @@ final class RunningWorker: Sendable {
 
   var eventLoop: any EventLoop { worker.eventLoop }
 
+  /// A worker has no metrics of its own, because the nodes report them.
+  var probes: MetricsServer.Source {
+    MetricsServer.Source(
+      probe: { [worker] answer in worker.eventLoop.execute { answer(worker.value.whyNotReady) } },
+      read: { $0 { _ in } })
+  }
+
   /// Stops accepting work, gives running attempts `duration` to finish, and closes the worker.
-  func drain(within duration: TimeSpan) async {
+  func drain(within duration: TimeSpan, beforeClosing: () async -> Void = {}) async {
     let (worker, finished) = (worker, finished)
     worker.eventLoop.execute { worker.value.drain(within: duration) }
     worker.eventLoop.scheduleTask(
@@ -97,6 +105,7 @@ final class RunningWorker: Sendable {
       finished.succeed()
     }
     _ = try? await finished.futureResult.get()
+    await beforeClosing()
     await close()
   }
 

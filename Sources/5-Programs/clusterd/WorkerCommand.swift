@@ -28,7 +28,8 @@ struct WorkerCommand: AsyncParsableCommand {
       Exit status:
         0   The worker was asked to stop.
         64  A flag is invalid.
-        69  The trial attempt at startup failed, or --check reached no node.
+        69  The trial attempt at startup failed, the address of --probes cannot be used, or \
+      --check reached no node.
         78  The certificates or the token cannot be used.
 
       Examples:
@@ -118,6 +119,11 @@ struct WorkerCommand: AsyncParsableCommand {
       "How long running attempts may take to finish when the worker stops.", valueName: "seconds"))
   var drain = 30
 
+  @Option(
+    help: ArgumentHelp(
+      "Serve /livez and /readyz over plain HTTP at this address.", valueName: "host:port"))
+  var probes: String?
+
   @OptionGroup(title: "Monitoring options") var log: LogFlags
   @OptionGroup(title: "Monitoring options") var traces: TraceFlags
 
@@ -129,7 +135,8 @@ struct WorkerCommand: AsyncParsableCommand {
       throw ValidationError("--drain \(drain) is out of range: use 0 to 86,400 seconds")
     }
     do { _ = try LogSettings(log) } catch { throw ValidationError(error.description) }
-    for text in endpoints.split(separator: ",") where Address(String(text)) == nil {
+    let texts = endpoints.split(separator: ",").map(String.init) + [probes].compactMap(\.self)
+    for text in texts where Address(text) == nil {
       throw ValidationError("invalid address '\(text)': use HOST:PORT, such as 127.0.0.1:7600")
     }
     for (name, path) in [
@@ -178,7 +185,7 @@ struct WorkerCommand: AsyncParsableCommand {
       return WorkerService(
         traces: try TraceSettings(traces),
         options: options, addresses: addresses, client: client, certificates: watch,
-        drain: .seconds(Int64(drain)), logger: logger)
+        drain: .seconds(Int64(drain)), probes: probes.flatMap(Address.init), logger: logger)
     }
   }
 
@@ -248,6 +255,7 @@ struct WorkerService: Service {
   /// The watcher of the certificate files, or nil without TLS.
   let certificates: CertificateWatch?
   let drain: TimeSpan
+  let probes: Address?
   let logger: Logger
 
   func run() async throws {
@@ -257,6 +265,15 @@ struct WorkerService: Service {
     let worker = try await RunningWorker.start(
       options, addresses: addresses, client: client, logger: logger, awaitsTrial: true,
       savesMembers: true)
+    var server: MetricsServer?
+    if let probes {
+      do {
+        server = try await .start(host: probes.host, port: probes.port, source: worker.probes)
+      } catch {
+        await worker.drain(within: .zero)
+        throw NodeEnd(.unavailable, "cannot serve --probes on \(probes): \(error.why)")
+      }
+    }
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
     let watching = certificates.map { certificates in Task { await certificates.run() } }
     Daemon.manager?.show("worker \(options.name), \(options.capacity) slots")
@@ -268,7 +285,7 @@ struct WorkerService: Service {
     // Cancel the watchdog first, because the drain shuts down the event loop.
     watchdog?.cancel()
     logger.notice("stopping")
-    await worker.drain(within: drain)
+    await worker.drain(within: drain) { await server?.stop() }
     await tracing.stop()
     logger.notice("stopped")
   }

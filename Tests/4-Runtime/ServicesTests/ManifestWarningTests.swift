@@ -45,7 +45,7 @@ import Units
     #expect(warnings[1].message.contains("'podman' has no option 'host'"))
   }
 
-  @Test(arguments: ["ssh", "podman", "http"])
+  @Test(arguments: ["ssh", "podman", "kubernetes", "http"])
   func knownOptionsAreThoseOfTheShippedLauncher(name: String) throws {
     let root = #filePath.split(separator: "/").dropLast(4).joined(separator: "/")
     let script = try String(contentsOfFile: "/\(root)/cluster/launchers/\(name)", encoding: .utf8)

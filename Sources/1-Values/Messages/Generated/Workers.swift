@@ -119,6 +119,8 @@ public struct Capabilities: WireMessage {
   /// worker enforces: `memory`, `processes`, `cpu` and `scratch`.
   /// Each of the worker's launchers is listed as `launcher:NAME`, and what it supports as
   /// `NAME/background`, `NAME/stop-anywhere`, `NAME/stop-on-host` and `NAME/ends-SECONDS`.
+  /// A worker with `launchers-only` accepts only the commands that use one of its launchers. One with
+  /// `leaving` gets only the remaining steps of its host's runs, and a `Drain` once there are none.
   public var features: [String] = []
   /// The users as which the worker can run a handler, with its default user first. `*` means any user.
   public var users: [String] = []

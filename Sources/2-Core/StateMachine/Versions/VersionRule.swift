@@ -434,6 +434,10 @@ public struct VersionRule: Sendable {
   public static let libraryDeploys = VersionRule(since: .v12)
   /// The rule `unreceivedLeases` also holds for the unary `CloseSession`.
   public static let unreceivedPolls = VersionRule(since: .v12)
+  /// An ephemeral worker can finish its runs before it stops, and fleet runs do not wait for it.
+  public static let disposableWorkers = VersionRule(since: .v12)
+  /// A worker can accept only the commands that use its launchers.
+  public static let launcherWorkers = VersionRule(since: .v12)
 }
 
 extension UInt32 {

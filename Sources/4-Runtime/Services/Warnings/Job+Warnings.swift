@@ -55,6 +55,7 @@ extension Job {
   static let shippedOptions = [
     "ssh": "host port user key host_key connect_timeout become jump jump_host_key",
     "podman": containerOptions, "docker": containerOptions,
+    "kubernetes": "image pull memory cpus namespace template start_timeout",
     "http": "timeout ca_file expect expect_body result",
   ]
   private static let containerOptions =

@@ -39,6 +39,8 @@ extension Node {
     return readMachine { $0.stopOrders(for: session, at: now) } ?? []
   }
 
+  func mayLeave(_ session: RecordID) -> Bool { readMachine { $0.mayLeave(session) } ?? false }
+
   /// Returns nil unless the session is draining.
   func drainMessage(for session: RecordID) -> WorkResponse.Drain? {
     readMachine { $0.session(session).flatMap { $0.isDraining ? $0.drain.message : nil } }

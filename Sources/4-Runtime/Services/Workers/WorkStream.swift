@@ -141,6 +141,7 @@ final class WorkStream {
               confirmedSequence: sequence, capabilities: node.capabilities(of: session),
               machineVersion: node.machineVersion, stops: node.stopOrders(for: session)))
         )
+        if node.mayLeave(session) { send(.drain(WorkResponse.Drain())) }
       }
     case .capabilities(let capabilities): set(capabilities, of: session)
     case .complete(let complete):

@@ -25,7 +25,9 @@ final class CapabilityWatch {
   private var omitted: [String] = []
   private let checks: LauncherChecks
   private let runsCommands: Bool
+  private let onlyLauncher: String?
   private let demandsSandbox: Bool
+  var isLeaving = false { didSet { offerLaunchers() } }
   private let eventLoop: any EventLoop
   private var onProbed: (() -> Void)?
   /// Called with the host's capabilities if they differ from the cluster's record.
@@ -35,11 +37,13 @@ final class CapabilityWatch {
   init(_ options: WorkerOptions, checks: LauncherChecks, eventLoop: any EventLoop) {
     self.checks = checks
     probe = RuntimeProbe(path: options.path)
-    runsCommands = options.rules.runsCommands
+    (runsCommands, onlyLauncher) = (options.rules.runsCommands, options.onlyLauncher)
     let isPrivileged = HostFiles.isRoot && options.rules.isolation != .sandbox
     findLaunchers = {
-      options.rules.runsCommands
-        ? options.launchers.available(path: options.path, isPrivileged: isPrivileged) : []
+      guard options.rules.runsCommands else { return [] }
+      return options.launchers.available(path: options.path, isPrivileged: isPrivileged).filter {
+        $0.name == options.onlyLauncher || options.onlyLauncher == nil && !$0.supports("only-via")
+      }
     }
     demandsSandbox = options.rules.isolation == .sandbox
     self.eventLoop = eventLoop
@@ -70,9 +74,10 @@ final class CapabilityWatch {
       .launch, .outputs, .secrets, .masking, .successExitCodes, .parameters, .reuse, .workspace,
       .inheritedValues,
     ])
-    if runsCommands { features.insert(.commands) }
+    if runsCommands, onlyLauncher == nil { features.insert(.commands) }
     if runsCommands, !demandsSandbox { features.insert(.keepBackground) }
     own.features = WorkerFeature.allCases.filter(features.contains).map(\.rawValue)
+    if onlyLauncher != nil { own.features.append(WorkerFeature.launchersOnly) }
     fixedFeatures = own.features
     onProbed = completion
     eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
@@ -88,6 +93,11 @@ final class CapabilityWatch {
     default: return
     }
     if latest != nil { findRuntimes() }
+  }
+
+  /// The launcher to which the worker is limited, while it does not work.
+  var missingLauncher: String? {
+    onlyLauncher.flatMap { own.features.contains(LauncherName.feature(of: $0)) ? nil : $0 }
   }
 
   func announceIfDifferent() {
@@ -116,7 +126,8 @@ final class CapabilityWatch {
     let working = launchers.prefix(LauncherCatalog.maxLaunchers).filter(checks.works)
     let names = working.map { LauncherName.feature(of: $0.name) }
     // The cluster accepts 64 features. A launcher is safe to use without its traits, so they come last.
-    let all = fixedFeatures + names + working.flatMap(\.traits)
+    let all =
+      (isLeaving ? [WorkerFeature.leaving] : []) + fixedFeatures + names + working.flatMap(\.traits)
     own.features = Array(all.prefix(64))
     let rest = launchers.dropFirst(LauncherCatalog.maxLaunchers).map(\.name) + all.dropFirst(64)
     if exchange(&omitted, with: rest) != rest, !rest.isEmpty {

@@ -65,6 +65,9 @@ struct HandlerPlan: Sendable {
 
   /// Determines which program to run. Blocks on disk I/O.
   func program() throws(HandlerProgram.Refusal) -> HandlerProgram {
+    if let only = options.onlyLauncher, launch.launcher != only || !isCommand {
+      throw .init(description: "this worker runs only jobs with the launcher '\(only)'")
+    }
     if isCommand { return try commandProgram() }
     guard let root = bundle ?? options.handlers else {
       throw HandlerProgram.Refusal(

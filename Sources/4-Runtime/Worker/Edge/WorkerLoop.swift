@@ -51,6 +51,8 @@ public final class WorkerLoop {
   private var inputs: [WorkerInput] = []
   private var isStepping = false
   private var timer: Scheduled<Void>?
+  /// The end of the drain, while the worker still accepts the remaining steps of its runs.
+  private var leaveBy: Monotonic?
   /// Increases whenever a supervisor becomes ready or exits.
   private(set) var supervisorGeneration = 0
   /// Called once, on the event loop, when the worker has finished draining.
@@ -107,12 +109,14 @@ public final class WorkerLoop {
     var settings = WorkerState.Settings()
     settings.capacity = max(1, options.capacity)
     state = WorkerState(settings: settings)
+    // A worker without a handlers directory can only run handlers from bundles. No job's handler can
+    // match a name in a module whose own name is invalid.
+    let only = options.onlyLauncher.map { HandlerName(name: $0, module: "(launcher)") }
+    let handlers = only.map { [$0] } ?? (options.handlers == nil ? [HandlerName(name: "*")] : [])
     hello = Hello(
-      name: options.name, version: options.version, queues: options.queues,
-      // A worker without a handlers directory can only run handlers from bundles.
-      handlers: options.handlers == nil ? [HandlerName(name: "*")] : [],
+      name: options.name, version: options.version, queues: options.queues, handlers: handlers,
       capacity: UInt32(settings.capacity), labels: options.labels,
-      ttl: options.ttl, anyHandler: options.handlers != nil, host: HostFiles.hostName,
+      ttl: options.ttl, anyHandler: handlers.isEmpty, host: HostFiles.hostName,
       process: UInt32(HostFiles.processID))
     server.onMessage = { [weak self] in self?.received($0) }
     server.onInput = { [weak self] in self?.feed($0) }
@@ -141,10 +145,33 @@ public final class WorkerLoop {
   public func start() throws { try supervisor.start(options) }
 
   /// Stops accepting work, and stops the attempts that are still running after `duration`. Then
-  /// calls `onFinish`.
+  /// calls `onFinish`. An ephemeral worker will not return, so it also finishes its host's runs.
   public func drain(within duration: TimeSpan) {
+    leaveBy = min(leaveBy ?? .distantFuture, BootClock.now + duration)
+    capabilities.isLeaving =
+      options.labels.contains(Label("ephemeral", "true")) && options.onlyLauncher == nil
+    leave(atOnce: !capabilities.isLeaving)
+  }
+
+  /// Ends the wait for further steps when the time is up, or when the cluster is out of reach.
+  private func leave(atOnce: Bool = false) {
+    guard let until = leaveBy else { return }
+    let wait = min(until, state.leaseUntil) - BootClock.now
+    guard atOnce || wait <= .zero else {
+      eventLoop.assumeIsolated().scheduleTask(in: .microseconds(wait.microseconds)) { self.leave() }
+      return
+    }
+    leaveBy = nil
     apply(processes.drain())
-    feed(.drain(until: BootClock.now + duration))
+    feed(.drain(until: until))
+  }
+
+  /// The reason why the worker cannot accept work, or nil if it can.
+  public var whyNotReady: String? {
+    if leaveBy != nil || state.drainUntil != nil { return "the worker is stopping" }
+    guard state.link == .open else { return "the worker has no session with the cluster" }
+    return state.problem
+      ?? capabilities.missingLauncher.map { "the launcher '\($0)' does not work" }
   }
 
   /// Stops immediately. The supervisor kills all running attempts, and the session is lost.
@@ -181,12 +208,16 @@ public final class WorkerLoop {
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     capabilities.received(message)
     if case .welcome(let welcome) = message.message { recovery.received(welcome) }
-    if case .drained = input { apply(processes.drain()) }
+    if case .drained = input {
+      apply(processes.drain())
+      leave(atOnce: true)
+    }
     if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
     if case .beat(let beat) = message.message {
       for order in beat.stops { stops.receive(order, session: state.session) }
       sweepWorkspaces()
+      if beat.machineVersion < 12 { leave(atOnce: true) }
     }
   }
 

@@ -44,6 +44,9 @@ public struct WorkerOptions: Sendable {
   /// A supervisor does about a third of the work for an empty command, so it keeps two cores busy.
   var supervisorCount: Int { max(1, min(cores / 2, capacity / 4, 8)) }
 
+  /// The only launcher whose jobs the worker accepts, so that no other job can use its credentials.
+  var onlyLauncher: String? { labels.last { $0.key == "only-via" }?.value }
+
   public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 
   /// Returns the reason why `path` is not a valid `PATH` for handlers, or nil if it is valid.

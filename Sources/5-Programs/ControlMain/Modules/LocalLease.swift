@@ -128,11 +128,6 @@ struct LocalLease {
     (lease.timeout, lease.deadlineTime) = (definition.timeout, now + definition.timeout)
     lease.killGrace = MachineSettings().killGracePeriod
     definition.describeProcess(in: &lease)
-    // Only a deploy stores the runtime, by which a cluster knows that the handler is a function.
-    if (try? Job(decoding: definition.resource))?.awaitWork == false {
-      lease.launch = lease.launch ?? Launch()
-      lease.launch?.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
-    }
     lease.config = config ?? definition.config
     lease.due = DueTime(dueTime: due)
     (lease.origin, lease.payload) = (.manual, payload)

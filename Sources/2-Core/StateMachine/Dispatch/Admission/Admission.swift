@@ -235,7 +235,7 @@ enum Admission {
     let queue = machine.queues[kind.queue].name
     var workers = Workers(maintenance: machine.remoteMaintenance(holding: kind))
     for session in machine.workers(for: kind) {
-      guard session.silentSince == nil, session.runs(kind, from: queue),
+      guard session.silentSince == nil, session.runs(kind, from: queue, at: machine.version),
         kind.requirements?.gap(of: session, at: machine.version) == nil
       else { continue }
       if !session.calls(kind.runtime, module: kind.module, handler: kind.handler) {
@@ -287,16 +287,19 @@ extension SessionState {
   }
 
   /// A command without a module is self-contained, so the worker's list of handlers does not apply
-  /// to it.
-  func runs(_ kind: ReadyIndex.KindName, from queue: String) -> Bool {
-    let isLoose = kind.module.isEmpty && kind.requirements?.isCommand == true
+  /// to it. Nor does the list of a worker that runs only launchers, which matches nothing.
+  func runs(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
+    let isLoose =
+      kind.requirements?.isCommand == true
+      && (kind.module.isEmpty || runsOnlyLaunchers(at: version))
     return SessionState.runs(
       queues, isLoose ? [] : handlers, queue: queue, module: kind.module, handler: kind.handler)
   }
 
   /// Whether the worker could run this kind of work, given free capacity and permission.
   func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
-    runs(kind, from: queue) && calls(kind.runtime, module: kind.module, handler: kind.handler)
+    runs(kind, from: queue, at: version)
+      && calls(kind.runtime, module: kind.module, handler: kind.handler)
       && kind.requirements?.gap(of: self, at: version) == nil && (isStandIn || !kind.isHostTest)
   }
 

@@ -61,6 +61,12 @@ extension StateMachine {
     }
   }
 
+  /// Whether a worker that has announced its departure has no further steps to wait for.
+  public func mayLeave(_ id: RecordID) -> Bool {
+    guard let index = sessions.index(of: id), sessions[index].isLeaving else { return false }
+    return sessions[index].isDraining || unfinishedRuns(on: sessions[index].hostLabel).isEmpty
+  }
+
   /// Returns the outermost flow of which an execution is a step. In a fleet run, that is the flow of
   /// one host, so a drain does not wait for the other hosts.
   private func enclosingRun(_ id: RecordID) -> RecordID {

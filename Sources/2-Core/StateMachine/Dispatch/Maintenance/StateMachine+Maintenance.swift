@@ -159,7 +159,7 @@ extension StateMachine {
   }
 
   /// Marks an execution and its live parts. Later parts inherit the mark.
-  private mutating func exemptFromDrain(_ id: RecordID, _ output: inout ApplyOutput) {
+  mutating func exemptFromDrain(_ id: RecordID, _ output: inout ApplyOutput) {
     guard let slot = executions.slot(of: id), executions[slot].options.hasRunShare,
       !executions[slot].share.outlastsDrain
     else { return }

@@ -79,7 +79,8 @@ extension StateMachine {
   func isOnlyRoute(_ own: [SessionState], for demand: HostDemand) -> Bool {
     addedHosts(for: demand.kind).contains { host in
       func reaches(_ worker: SessionState) -> Bool {
-        serves(worker, host) && worker.runs(demand.kind, from: queues[demand.kind.queue].name)
+        serves(worker, host)
+          && worker.runs(demand.kind, from: queues[demand.kind.queue].name, at: version)
       }
       return own.contains(where: reaches) && mayRun(demand.kind, on: host.identity)
         && !sessions.sessions.contains { other in

@@ -15,10 +15,11 @@ extension Rendering {
     for session in machine.workers(for: kind) {
       let gap = requirements.gap(of: session, at: machine.version)
       guard gap != .labels, session.silentSince == nil else { continue }
-      if !session.runs(kind, from: queue), !session.isStandIn || gap == nil {
+      if !session.runs(kind, from: queue, at: machine.version), !session.isStandIn || gap == nil {
         hasUninterested = true
       } else if let gap {
-        unable = unable ?? (session, gap)
+        // A worker that is meant for other jobs explains the least.
+        if unable == nil || unable?.gap == .feature(.commands) { unable = (session, gap) }
       } else {
         return nil
       }
@@ -89,13 +90,20 @@ extension Rendering {
       let users = session.capabilities.userNames.prefix(5).joined(separator: ", ")
       return "is not allowed to run jobs as user '\(user)'"
         + (users.isEmpty ? "" : " (allowed users: \(users))")
+    case .launcher("kubernetes"):
+      return """
+        does not offer the launcher 'kubernetes', which needs a worker with kubectl and the label \
+        only-via=kubernetes. If a flow also has other commands, give the steps that use the launcher \
+        'on: only-via=kubernetes'
+        """
     case .launcher(let name):
+      let program = ["http": "curl", "ssh": "ssh", "podman": "podman", "docker": "docker"][name]
       let prefix = LauncherName.featurePrefix
       let others = session.capabilities.features.filter { $0.hasPrefix(prefix) }
         .map { $0.dropFirst(prefix.count) }.joined(separator: ", ")
       return """
         does not offer the launcher '\(name)' (it offers \(others.isEmpty ? "none" : others)): check \
-        that the launcher's programs are installed, and the worker's --worker-launchers and \
+        that \(program ?? "its program") is installed, and the worker's --worker-launchers and \
         --worker-unconfined settings. The worker's log shows whether the launcher failed its check
         """
     case .background(let name):

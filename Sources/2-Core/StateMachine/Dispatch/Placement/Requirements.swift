@@ -22,6 +22,8 @@ final class Requirements: Sendable, Hashable {
     var users: [String] = []
     var launchers: [String] = []
     var addresses: [SSHAddress] = []
+    /// Whether every command uses a launcher.
+    var isLaunched = false
     var hasBackground = false
     var reachesSSHHosts = false
     /// The job's placement rule, followed by the execution's.
@@ -55,6 +57,8 @@ final class Requirements: Sendable, Hashable {
     }
     var parts = Parts(
       users: values(\.user, or: job.user), launchers: values(\.launcher, or: job.launcher))
+    parts.isLaunched =
+      !job.launcher.isEmpty || !steps.isEmpty && steps.allSatisfy { !$0.launcher.isEmpty }
     if parts.launchers.contains("ssh") {
       let processes = commands.isEmpty ? [job] : steps.map { job.running(step: $0.name) }
       parts.addresses = processes.compactMap {
@@ -118,6 +122,7 @@ final class Requirements: Sendable, Hashable {
     if session.isStandIn, !isCommand { return .feature(.commands) }
     let features = session.capabilities.features
     for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
+      if feature == .commands, parts.isLaunched, session.runsOnlyLaunchers(at: version) { continue }
       if feature == .outputs, !version.follows(.wholeRuns) { continue }
       // Under earlier machine versions, the mark of a parameter is only an annotation.
       if feature != .parameters || version.follows(.parameters) { return .feature(feature) }

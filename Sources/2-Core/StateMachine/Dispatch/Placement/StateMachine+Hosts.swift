@@ -8,6 +8,13 @@ extension SessionState {
 
   var isEphemeral: Bool { labels.value(of: "ephemeral") == "true" }
 
+  var isLeaving: Bool { capabilities.features.hasBytes(of: WorkerFeature.leaving) }
+
+  func runsOnlyLaunchers(at version: UInt32) -> Bool {
+    version.follows(.launcherWorkers)
+      && capabilities.features.hasBytes(of: WorkerFeature.launchersOnly)
+  }
+
   /// Whether a user chose the host's name explicitly, as `worker join-command` does.
   var hasNamedHost: Bool { !labels.value(of: SessionState.hostKey).isEmpty }
 }
@@ -52,7 +59,8 @@ extension StateMachine {
     let others = sessions(onHost: session.hostLabel)
     // A worker that was killed often reconnects before its old session is declared lost.
     let isBack = others.contains { sessions[$0].id > session.id && sessions[$0].replaces(session) }
-    if !isBack { flows.departed.add(session, at: time, &output) }
+    let isForgotten = session.isEphemeral && version.follows(.disposableWorkers)
+    if !isBack, !isForgotten { flows.departed.add(session, at: time, &output) }
 
     guard var listing = listing(with: session) else { return }
     let left = session.silentSince ?? time

@@ -16,7 +16,7 @@ extension StateMachine {
     }
     // The process of a library is not a machine that a run could be expected to reach.
     let present = sessions.candidates(for: kind.requirements).map { sessions[$0] }.filter {
-      !$0.capabilities.bootId.isEmpty
+      !$0.capabilities.bootId.isEmpty && !$0.runsOnlyLaunchers(at: version) && !$0.isLeaving
     }
     let departed = flows.departed.sessions(leftAfter: .epoch).filter {
       hosts[$0.hostLabel]?.listing != nil

@@ -132,7 +132,7 @@ extension Lease {
     if job.runsJavaScript, job.withEditionDefaults.exactIntegers == true {
       launch.orEmpty.environment.append(Label("CARILLON_EXACT_INTEGERS", "1"))
     }
-    if job.awaitWork == false, !job.runtime.isEmpty {
+    if job.awaitWork == false, !job.module.isEmpty {
       launch.orEmpty.environment.append(Label("CARILLON_AWAIT_WORK", "0"))
     }
     // Every worker and launcher passes the command on. A prefix on the first line keeps the line numbers.

@@ -79,6 +79,10 @@ extension StateMachine {
     let boot = try planBoot(of: session)
     sessions.set(capabilities, at: index)
     output.put(Keys.key(.session, session.id), session.encoded())
+    if version.follows(.disposableWorkers), session.isLeaving, session.availability == .open {
+      for run in unfinishedRuns(on: session.hostLabel) { exemptFromDrain(run, &output) }
+      sessions.set(.finishingRuns, at: [index], &output)
+    }
     if let boot { start(boot, &output) }
     noteBoots(onHost: session.hostLabel, &output)
     return .success([])

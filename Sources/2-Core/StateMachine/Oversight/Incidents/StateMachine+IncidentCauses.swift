@@ -104,7 +104,7 @@ extension StateMachine {
     let departed = flows.departed.sessionsIfFew.filter {
       isSelected($0) && hosts[$0.hostLabel]?.listing != nil
     }
-    let able = (present + departed).filter { $0.runs(kind, from: queue) }
+    let able = (present + departed).filter { $0.runs(kind, from: queue, at: version) }
     let names = Set(able.map { IncidentID(.hosts, $0.hostLabel) })
     if names.count == 1, let host = names.first, isUnavailable(host: host.subject) { return host }
     guard !present.contains(where: \.takesWork) else { return nil }

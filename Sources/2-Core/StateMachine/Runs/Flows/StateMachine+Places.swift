@@ -162,7 +162,12 @@ extension StateMachine {
     guard let options = executions[slot].options.flow, let index = options.memberIndex,
       !options.step.isEmpty
     else { return }
-    let (host, worker) = (hostLabel(of: slot), sessions[session].name)
+    // Work that any worker could stop leaves nothing on this one, so the run need not stay with it.
+    let isElsewhere =
+      sessions[session].runsOnlyLaunchers(at: version) && executions[slot].addedHost.isEmpty
+      && executions[slot].launch?.has(.stopAnywhere) == true
+      && !hasWorkspace(executions[slot].version)
+    let (host, worker) = (isElsewhere ? "" : hostLabel(of: slot), sessions[session].name)
     let (owner, root) = (options.siteOwner, hostOwner(of: options.siteOwner))
     let isFirst = options.boundHost.isEmpty && flows[root]?.progress.site.host.isEmpty == true
     if isFirst { flows.update(root, &output) { $0.site.host = host } }

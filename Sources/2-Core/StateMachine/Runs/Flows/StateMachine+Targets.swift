@@ -117,6 +117,7 @@ extension StateMachine {
     func add(_ session: SessionState, isAway: Bool) {
       let name = Bytes(session.hostLabel.utf8)
       guard !name.isEmpty, isEligible(session, kind, version: search.version) else { return }
+      if isAway, session.isEphemeral, version.follows(.disposableWorkers) { return }
       var host = hosts[name] ?? TargetHost(name: name)
       host.isAway = host.isAway && isAway
       host.isPreferred = host.isPreferred || kind.requirements?.preferred?.matches(session) == true

@@ -84,7 +84,8 @@ struct HostApplier: ParsableArguments {
         Methods.HostService.getHost, GetHostRequest(host: test.host))
       if host.awayReason == .noWorker {
         errors.append(
-          "no connected worker can serve host '\(host.name)': check --via and --workers")
+          "no connected worker can serve host '\(host.name)': check --via and --workers, and "
+            + "that the workers have the launcher's program, such as ssh")
       } else if host.connectionTest?.execution != test.execution {
         if let error = host.connectionTest?.error, !error.isEmpty { errors.append(error) }
         progress = .now

@@ -1,0 +1,117 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// Workers in containers: ephemeral ones, and those that run only the jobs of one launcher.
+@Suite struct DisposableWorkerTests {
+  private var node = SingleNode()
+
+  @discardableResult
+  private mutating func ephemeral(_ host: String) -> RecordID {
+    node.worker(on: host, ["ephemeral": "true"]) { $0.capabilities?.bootId = "first" }
+  }
+
+  @discardableResult
+  private mutating func launcherWorker(_ host: String, stops: String = "stop-anywhere") -> RecordID
+  {
+    node.worker(on: host, ["ephemeral": "true", "only-via": "pod"]) {
+      $0.handlers = [HandlerName(name: "pod", module: "(launcher)")]
+      $0.capabilities?.features = ["launch", "launchers-only", "launcher:pod", "pod/" + stops]
+    }
+  }
+
+  private mutating func announceDeparture(of session: RecordID) throws {
+    var capabilities = try #require(node.machine.session(session)).capabilities
+    capabilities.features.append(WorkerFeature.leaving)
+    #expect(node.send(.setCapabilities, capabilities, session: session).isSuccess)
+  }
+
+  /// Completes what one worker is granted, and returns the names of the steps or jobs.
+  @discardableResult
+  private mutating func run(on session: RecordID) throws -> [String] {
+    try node.settleFlows()
+    let grants = node.dispatch([session])
+    let leases = try grants.map(node.flowLease)
+    for grant in grants { node.complete(grant) }
+    try node.settleFlows()
+    return leases.map { $0.step.isEmpty ? $0.job : $0.step }.sorted()
+  }
+
+  @Test(arguments: ["stopped", "lost", "leaving"])
+  mutating func runOnAllHostsDoesNotWaitForAnEphemeralWorker(fate: String) throws {
+    let old = ephemeral("old")
+    ephemeral("new")
+    node.singleTryJobs("patch") { $0.target = Target(mode: .all) }
+    switch fate {
+    case "stopped": node.disconnect(old)
+    case "lost": node.declareLost(old)
+    default: try announceDeparture(of: old)
+    }
+    let id = node.enqueue("patch")
+    #expect(try node.runRound() == ["new"])
+    try node.settleFlows()
+    #expect(node.flowTop(id).state == .completed && node.flowTop(id).omittedHosts.isEmpty)
+    #expect(node.machine.knows(host: "old") == (fate == "leaving"))
+  }
+
+  @Test mutating func version11IgnoresBothRestrictions() throws {
+    node = SingleNode(version: 11)
+    let (old, gate) = (ephemeral("old"), launcherWorker("gate"))
+    try announceDeparture(of: old)
+    node.singleTryJobs("plain")
+    node.singleTryJobs("pod") { ($0.handler, $0.command, $0.launcher) = ("", "id", "pod") }
+    _ = (node.enqueue("plain"), node.enqueue("pod"))
+    #expect(try run(on: gate) == [])
+    #expect(try run(on: old) == ["plain"])
+  }
+
+  @Test mutating func leavingWorkerFinishesItsRunsAndStartsNothingElse() throws {
+    let old = ephemeral("old")
+    node.stepJob("f", ["x", "y:x", "z:y always"])
+    node.singleTryJobs("plain")
+    let begun = node.enqueue("f")
+    #expect(try run(on: old) == ["x"])
+    #expect(!node.machine.mayLeave(old))
+    try announceDeparture(of: old)
+    try node.continueReloaded()
+    _ = (node.enqueue("f"), node.enqueue("plain"))
+    for step in ["y", "z"] {
+      #expect(!node.machine.mayLeave(old))
+      #expect(try run(on: old) == [step])
+    }
+    #expect(try run(on: old) == [] && node.machine.mayLeave(old))
+    #expect(node.flowTop(begun).state == .completed)
+    let new = ephemeral("new")
+    #expect(try run(on: new) == ["plain", "x"])
+  }
+
+  @Test mutating func launcherWorkerGetsOnlyTheCommandsOfItsLauncher() throws {
+    let worker = launcherWorker("gate")
+    node.deploy(files: "1", jobs: ["function": "run"])
+    node.singleTryJobs("handler")
+    for (name, launcher) in [("local", ""), ("other", "ssh"), ("pod", "pod")] {
+      node.singleTryJobs(name) { ($0.handler, $0.command, $0.launcher) = ("", "id", launcher) }
+    }
+    node.stepJob("mixed", ["outside", "inside"]) { $0.steps[1].launcher = "pod" }
+    node.stepJob("placed", ["here", "there on=only-via=pod"]) { $0.steps[1].launcher = "pod" }
+    for job in ["function", "handler", "local", "other", "pod", "mixed", "placed"] {
+      #expect(node.enqueue(job) != nil, "\(job)")
+    }
+    #expect(try run(on: worker) == ["pod", "there"])
+    let ordinary = ephemeral("ordinary")
+    #expect(try run(on: ordinary) == ["function", "handler", "here", "local"])
+  }
+
+  @Test(arguments: ["stop-anywhere", "stop-on-host"])
+  mutating func runStaysWithALauncherWorkerOnlyIfItsWorkIsOnThatHost(stops: String) throws {
+    let (old, new) = (launcherWorker("old", stops: stops), launcherWorker("new", stops: stops))
+    node.stepJob("f", ["x", "y:x", "z:y always"]) { $0.launcher = "pod" }
+    _ = node.enqueue("f")
+    #expect(try run(on: old) == ["x"])
+    node.disconnect(old)
+    let rest = try run(on: new) + run(on: new)
+    #expect(rest == (stops == "stop-anywhere" ? ["y", "z"] : []))
+  }
+}
