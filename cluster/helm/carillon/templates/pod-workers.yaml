@@ -35,7 +35,7 @@ kind: ConfigMap
 {{- with .Values.pods.templates }}
 data:
   {{- range $key, $pod := . }}
-  {{ print $key ".yaml" | quote }}: {{ merge (dict "apiVersion" "v1" "kind" "Pod") $pod | toYaml | quote }}
+  {{ print $key ".yaml" | quote }}: {{ merge (dict "apiVersion" "v1" "kind" "Pod") $pod | toYaml | printf "%s\n" | quote }}
   {{- end }}
 {{- end }}
 {{- if .Values.pods.createNamespace }}
