@@ -38,7 +38,8 @@ RUN set -eu; \
       tini curl openssh-client ${PACKAGES}; \
     apt-get clean; \
     rm -rf /var/lib/apt/lists/*; \
-    install -D -m 0111 /usr/bin/env /usr/local/libexec/carillon/env; \
+    groupadd --gid 65076 carillon-exec; \
+    install -D -m 2111 -g carillon-exec /usr/bin/env /usr/local/libexec/carillon/env; \
     install -d /etc/carillon/tls /usr/share/doc/kubectl; \
     printf '%s\n' 'kubectl is from https://github.com/kubernetes/kubernetes' 'Copyright: The Kubernetes Authors' \
       'License: Apache-2.0' ' See /usr/share/common-licenses/Apache-2.0.' >/usr/share/doc/kubectl/copyright; \
