@@ -4,7 +4,7 @@
 
 # Each row has the form "STEPS: PATH", where PATH is a file or directory that the steps test.
 watched_paths=(
-  'scripts: '{.ci,tools/{test,steps,kits,generate,generator},Tests/{RunnerTests,GeneratorTests}}
+  'scripts: '{.ci,tools/{test,steps,kits,generate,generator,release,releasing},Tests/{RunnerTests,GeneratorTests}}
   'simulator: 'Sources/2-Core/{Raft,StateMachine,Replica,Scheduler,Journal,Cron}
   'simulator: 'Sources/6-Lab/{Simulator,Checkers,Workload,simulate}
   'cost: 'Sources/{1-Values/{Units,Messages},2-Core/{Raft,Journal,StateMachine,Scheduler,Replica}}
@@ -32,7 +32,8 @@ watched_paths=(
   'notices: '{Sources/3-IO/Notifications,Tests/InteropTests/notices}
   'console: '{Sources/4-Runtime/Console,Sources/3-IO/OpenID,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
-  'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
+  'package: '{cluster/package,tools/package,Tests/PackageTests}
+  'containers: '{cluster/{container,helm,kubernetes},Tests/{ChartTests,PackageTests/container}}
   'hosts: '{Sources/3-IO/Sandbox,Sources/0-System/CLinux,Sources/4-Runtime/Worker,Tests/HostTests}
   'failover: '{Sources/6-Lab/{FaultLab,failover},cluster/scenarios}
   'upgrade: '{tools/rolling,tools/upgrade,proto/carillon,Sources/2-Core/StateMachine/Runs/Flows}

@@ -35,7 +35,7 @@ run_schedule() {
   fi
   # These lanes take about equally long, and keep fault injection and the browser apart.
   side_by_side 'failpoints power-cuts teams console' 'commands processes notices rest python fuzz' \
-    "$waiting handlers django launchers bucket"
+    "$waiting handlers django launchers bucket containers"
   # Each of these lanes needs a whole CPU, and the package's test limits the time until a first job runs.
   side_by_side package "hosts $tolerant"
 
@@ -54,5 +54,5 @@ run_schedule() {
 
   # These steps need an idle machine: they check latencies, count client errors, or expect that no alarm fires.
   # The first release's kit sends a fixed rate of requests, which unoptimized nodes cannot sustain on shared CPUs.
-  alone "$first" load failover languages story neighbours "$demanding" version-rules
+  alone "$first" load failover languages story engines neighbours "$demanding" version-rules
 }

@@ -77,6 +77,7 @@ step_setup() {
   # The kits from release 0.5.0 on have a Django application.
   ! { is_selected django || is_selected conformance || [[ " ${selected[*]}" == *' kit-'* ]]; } || flags+=(--django)
   ! is_selected node || flags+=(--node)
+  ! is_selected engines || ! is_root || flags+=(--engines)
   ! is_selected cost || flags+=(--cost)
   ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
   tools/setup "${flags[@]}"
@@ -270,12 +271,18 @@ step_alarms() {
 }
 
 describe package slow package "as root: the package's contents, the tar, and one machine under systemd" \
-  "upgrades, three machines, Debian 13, the container, tools/build"
+  "upgrades, three machines, Debian 13, tools/build"
 step_package() {
   local cases=(test_contents test_tar test_service.OneMachine)
   is_root || { skip "the package tests need root"; return; }
   [ "$full" = no ] || cases=()
   tests Tests/PackageTests/run --bin $bin "${cases[@]}"
+}
+
+describe containers slow package "the chart, the manifests, the Compose file and the image's scripts, without an engine"
+step_containers() {
+  tests Tests/ChartTests/run
+  tests .venv/bin/python -B -m unittest discover -v -s Tests/PackageTests/container
 }
 
 describe hosts slow hosts "as root: jobs and their limits on Debian's kernel with cgroup v2, under QEMU" \
@@ -382,6 +389,13 @@ describe story full package "as root: the manual's procedures on a busy cluster,
 step_story() {
   is_root || { skip "the package tests need root"; return; }
   tests Tests/PackageTests/run --bin $bin test_story
+}
+
+describe engines full engines "as root: the image, Compose, the chart, jobs in containers and a release, on Docker and Kubernetes"
+step_engines() {
+  is_root || { skip "the engine tests need root"; return; }
+  [ -d /sys/fs/cgroup/memory ] || { skip "the engine tests need cgroup v1 or the hybrid layout"; return; }
+  tests Tests/EngineTests/run --bin $bin
 }
 
 describe version-rules full releases "shifting each rule of the newest released machine version fails a replay"

@@ -1,0 +1,146 @@
+"""The cluster of compose.yaml, operated as docs/operate/containers.md describes."""
+
+import os
+import resource
+import shutil
+import threading
+from concurrent.futures import ThreadPoolExecutor
+
+from containers import EXAMPLE, Cluster, DockerTest
+from engines import BOX, IMAGE, new_directory, output, run, until
+
+NODES = ["n1", "n2", "n3"]
+
+
+class Compose(DockerTest):
+    def setUp(self):
+        self.directory = new_directory() / "container"
+        shutil.copytree(BOX / "container", self.directory, copy_function=os.link)
+        # A container cannot have a higher limit than dockerd, which the box cannot raise.
+        limit = min(resource.getrlimit(resource.RLIMIT_NOFILE)[1], 65536)
+        services = "".join(
+            f"  {name}: {{ulimits: {{nofile: {limit}}}}}\n" for name in [*NODES, "worker"]
+        )
+        (self.directory / "compose.override.yaml").write_text(f"services:\n{services}")
+        self.addCleanup(run, "docker", "tag", IMAGE, "carillon:local")
+        self.addCleanup(self.compose, "down", "--volumes", "--timeout=0")
+        self.authority = self.directory / "authority.pem"
+        self.cluster = self.through("localhost:7601,localhost:7602,localhost:7603")
+
+    def through(self, endpoints):
+        variables = [f"CARILLON_ENDPOINTS={endpoints}", f"CARILLON_TLS_AUTHORITY={self.authority}"]
+        return Cluster("env", f"HOME={self.directory}", *variables, "clusterctl")
+
+    def compose(self, *arguments, **options):
+        return run("docker", "compose", *arguments, cwd=self.directory, **options)
+
+    def configure(self, **variables):
+        with (self.directory / ".env").open("a") as file:
+            file.writelines(f"CARILLON_{name}={value}\n" for name, value in variables.items())
+
+    def up(self):
+        self.compose("up", "--build", "--wait")
+        self.compose("cp", "n1:/etc/carillon/tls/authority.pem", ".")
+        self.cluster.control("member", "list", "--wait-voters", "3", "--timeout", "60s")
+
+    def is_updated(self, node):
+        return "UPDATED=yes" in self.compose("exec", node, "env").stdout
+
+    def foundings(self):
+        return self.compose("logs").stdout.count("founded a new cluster")
+
+    def test_a_failover_does_not_disturb_a_running_job(self):
+        self.up()
+        self.assertEqual(self.cluster.names("worker"), NODES)
+        self.compose("exec", "n1", "clusterctl", "module", "apply", EXAMPLE)
+        for port in 7681, 7682, 7683:
+            run("curl", "--fail", "--cacert", self.authority, f"https://localhost:{port}/")
+
+        self.cluster.control("leader", "transfer", "n3")
+        self.through("localhost:7601").run_command("true")
+        job = self.cluster.start("echo begun; sleep 15", "--on", "n2")
+        self.cluster.await_log(job, "begun")
+        self.compose("kill", "n3")
+        self.cluster.run_command("true", "--on", "n1")
+        self.assertEqual(self.cluster.outcomes(job), ["COMPLETED"])
+
+        authority = self.authority.read_text()
+        self.compose("down")
+        self.up()
+        self.assertEqual(self.authority.read_text(), authority)
+        self.assertEqual(self.foundings(), 0)
+        self.assertIn(
+            "412 machines", self.cluster.control("run", "sync-inventory", "--wait").stdout
+        )
+
+    def test_an_update_loses_no_write_and_interrupts_no_job(self):
+        self.configure(NODE_SLOTS=0, WORKER_REPLICAS=2)
+        self.up()
+        token = self.cluster.control("access", "grant", "workers", "worker", "-o", "name").stdout
+        self.configure(WORKER_TOKEN=token.strip())
+        self.compose("up", "--wait")
+        self.cluster.control("access", "enable")
+        seen = self.cluster.run_command("ls /etc/carillon/tls /var/lib/carillon")
+        self.assertCountEqual(
+            [word for word in seen.split() if ":" not in word], ["authority.pem", "home", "worker"]
+        )
+        old_workers = self.cluster.names("worker")
+        self.cluster.control("job", "create", "load", "--command", "true", "--retries", "0")
+
+        dockerfile = self.directory / "Dockerfile"
+        text = dockerfile.read_text()
+        # The file is a hard link to the box's own.
+        dockerfile.unlink()
+        dockerfile.write_text(text + "ENV UPDATED=yes\n")
+        self.compose("build")
+        is_over = threading.Event()
+
+        def write():
+            written = []
+            while not is_over.wait(0.3):
+                written.append(self.cluster.control("run", "load", "-o", "name").stdout.strip())
+            return written
+
+        with ThreadPoolExecutor() as pool:
+            writer = pool.submit(write)
+            try:
+                for node in NODES:
+                    self.compose("up", "--wait", node)
+                    updated = [name for name in NODES if self.is_updated(name)]
+                    self.assertEqual(updated, NODES[: NODES.index(node) + 1])
+                # This outlasts both a worker's default drain and Docker's default timeout.
+                long_job = self.cluster.start("echo begun; sleep 35")
+                self.cluster.await_log(long_job, "begun")
+                old = self.compose("ps", "--quiet", "worker").stdout.split()
+                self.compose("up", "--wait", "--no-recreate", "--scale=worker=4", "worker")
+                new_workers = set(self.cluster.names("worker")) - set(old_workers)
+                run("docker", "stop", *old)
+                run("docker", "rm", "--volumes", *old)
+            finally:
+                is_over.set()
+        self.assertGreater(len(writer.result()), 10)
+        for identifier in [long_job, *writer.result()]:
+            self.assertEqual(self.cluster.outcomes(identifier), ["COMPLETED"])
+        containers = self.compose("ps", "--quiet").stdout.split()
+        self.compose("up", "--wait")
+        self.assertCountEqual(self.compose("ps", "--quiet").stdout.split(), containers)
+        hosts = self.cluster.records("host", "list")
+        self.assertEqual([host["state"] for host in hosts], ["ONLINE", "ONLINE"])
+        self.assertEqual({host["name"] for host in hosts}, new_workers)
+
+    def test_the_founder_creates_no_second_cluster_after_losing_its_volume(self):
+        self.up()
+        self.cluster.control("job", "create", "kept", "--command", "true")
+        # This is the worst moment, because no node can tell the founder that a cluster exists.
+        self.compose("kill", *NODES)
+        self.compose("rm", "--force", "n1")
+        run("docker", "volume", "rm", "carillon_n1")
+        self.compose("up", "--detach", "--no-deps", "n1")
+        until("the founder waits", lambda: "before founding" in self.compose("logs", "n1").stdout)
+        self.compose("stop", "n1")
+        container = output("docker", "compose", "ps", "--all", "-q", "n1", cwd=self.directory)
+        self.assertEqual(output("docker", "inspect", "-f", "{{.State.ExitCode}}", container), "0")
+
+        self.up()
+        self.assertEqual(self.foundings(), 0)
+        self.assertEqual(self.through("localhost:7601").names("job"), ["kept"])
