@@ -50,6 +50,8 @@ class Compose(DockerTest):
         return self.compose("logs").stdout.count("founded a new cluster")
 
     def test_a_failover_does_not_disturb_a_running_job(self):
+        run("docker", "rmi", "carillon:local")
+        self.compose("create")
         self.up()
         self.assertEqual(self.cluster.names("worker"), NODES)
         self.compose("exec", "n1", "clusterctl", "module", "apply", EXAMPLE)
@@ -122,6 +124,8 @@ class Compose(DockerTest):
         for identifier in [long_job, *writer.result()]:
             self.assertEqual(self.cluster.outcomes(identifier), ["COMPLETED"])
         containers = self.compose("ps", "--quiet").stdout.split()
+        # This stands for a pruned build cache, after which a build would give another image.
+        dockerfile.write_text(text + "ENV UPDATED=again\n")
         self.compose("up", "--wait")
         self.assertCountEqual(self.compose("ps", "--quiet").stdout.split(), containers)
         hosts = self.cluster.records("host", "list")

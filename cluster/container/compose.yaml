@@ -47,7 +47,8 @@ services:
   certificates:
     image: carillon:local
     build: .
-    pull_policy: build
+    # With the policy `build`, any `up` could produce a new image, and then restart all nodes at once.
+    pull_policy: never
     user: "0:0"
     entrypoint: [sh, -ec]
     command:
