@@ -40,7 +40,7 @@ class CallersDocker:
         dockerfile = (ROOT / "cluster/container/Dockerfile").read_text()
         defaults = dict(re.findall(r"(?m)^ARG (\w+)=(\S+)$", dockerfile))
         images = {}
-        for argument in re.findall(r"(?m)^FROM \$\{(\w+)\}", dockerfile):
+        for argument in sorted(set(re.findall(r"(?m)^FROM \$\{(\w+)\}", dockerfile))):
             name = defaults[argument]
             try:
                 printed = run(*self.docker, "pull", name)
