@@ -72,8 +72,21 @@ class ScriptTests(unittest.TestCase):
         ]:
             with self.subTest(arguments=arguments, labels=labels):
                 words = ["worker", *arguments.split()]
-                done = self.run_script("carillon-entrypoint", *words, CARILLON_WORKER_LABELS=labels)
+                variables = {"CARILLON_WORKER_LABELS": labels, "HOSTNAME": "0123456789ab"}
+                done = self.run_script("carillon-entrypoint", *words, **variables)
                 self.assertRegex(done.stdout, rf"\Aworker{arguments}{added}\n")
+
+    def test_only_a_worker_with_a_generated_host_name_is_ephemeral(self):
+        self.stand_in("clusterd", 'echo "$*"')
+        for name, kubernetes, expected in [
+            ("db1", "", False),
+            ("db-sftp2", "", False),
+            ("worker-0", "10.96.0.1", False),
+            ("worker-7d9c6b5f4d-x2k8p", "10.96.0.1", True),
+        ]:
+            variables = {"HOSTNAME": name, "KUBERNETES_SERVICE_HOST": kubernetes}
+            done = self.run_script("carillon-entrypoint", "worker", **variables)
+            self.assertEqual("ephemeral=true" in done.stdout, expected, name)
 
     def test_the_token_reaches_a_worker_only_through_its_input(self):
         self.stand_in("tini", 'env | grep cl_; echo "$*" | grep -o -e cl_ -e --cred.*; cat')
