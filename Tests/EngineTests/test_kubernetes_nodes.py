@@ -19,6 +19,13 @@ THREE = {"nodes": {"replicas": 3}, "pods": {"enabled": False}}
 EARLIER_RELEASE = "5fb6ca8"
 
 
+def for_the_box(commands):
+    """Gives the page's `helm install` the box's image, and requests that fit on its machine."""
+    values = [f"image.{key}={value}" for key, value in DEFAULTS["image"].items()]
+    values += [f"{part}.resources.requests.cpu=10m" for part in ("nodes", "workers", "pods")]
+    return re.sub(r"image\.repository=\S+", ",".join(values), commands)
+
+
 class MailSink:
     def __init__(self, case):
         self.messages = []
@@ -42,10 +49,7 @@ class ChartTests(KubernetesCase):
     def test_the_first_example_leads_to_a_scheduled_job_in_a_pod(self):
         self.prepare("carillon", {})
         engines.add_volumes(3)
-        image = DEFAULTS["image"]
-        small = [f"{part}.resources.requests.cpu=10m" for part in ("nodes", "workers", "pods")]
-        values = ",".join([*(f"image.{key}={value}" for key, value in image.items()), *small])
-        example = re.sub(r"image\.repository=\S+", values, block("helm install"))
+        example = for_the_box(block("--create-namespace"))
         example = example.replace("image=busybox", f"image={engines.BUSYBOX}")
         self.follow(example.replace("echo hello", "echo hello from $(hostname)"))
         self.follow(block("port-forward").rsplit("kubectl port-forward")[0])
@@ -149,11 +153,14 @@ class ChartTests(KubernetesCase):
         self.create_job_with_secret()
         cluster = self.cluster_id()
 
-        # The founder is the node that could wrongly begin a second cluster.
-        self.follow(block("delete pod carillon-1").replace("carillon-1", "carillon-0"))
-        self.cluster.kubectl("rollout", "status", "statefulset/carillon", "--timeout", "5m")
-        self.wait_for_voters(3)
-        self.assertEqual(self.cluster_id(), cluster)
+        # The founder could wrongly begin a second cluster, above all while the others restart too.
+        replace = block("delete pod carillon-1")
+        founder = replace.replace("carillon-1", "carillon-0").rstrip() + " carillon-1 carillon-2"
+        for commands in (replace, founder):
+            self.follow(commands)
+            self.cluster.kubectl("rollout", "status", "statefulset/carillon", "--timeout", "5m")
+            self.wait_for_voters(3)
+            self.assertEqual(self.cluster_id(), cluster)
 
         backup = block("before-upgrade")
         self.follow(backup.replace("before-upgrade", "older") + "sleep 1\n" + backup)
@@ -277,7 +284,7 @@ class ChartTests(KubernetesCase):
 
 
 class PlainManifestTests(KubernetesCase):
-    alias = "carillon-0 -- clusterctl --endpoint"
+    alias = "carillon-0 -- clusterctl'"
 
     def check_out(self, commit=None, resource=None):
         """Copies the manifests, and changes what the page says to change for a single machine."""
@@ -297,7 +304,7 @@ class PlainManifestTests(KubernetesCase):
         for path in [*folder.glob("*.yaml"), *folder.glob("recovery/*.yaml")]:
             path.write_text(path.read_text().replace("cpu: 250m", "cpu: 10m"))
 
-    def test_the_manifests_update_those_of_the_earlier_release(self):
+    def test_an_earlier_installation_is_updated_restored_and_moved_to_the_chart(self):
         self.cluster = Installation("carillon")
         self.addCleanup(self.cluster.delete)
         engines.add_volumes(5)
@@ -332,5 +339,14 @@ class PlainManifestTests(KubernetesCase):
         self.follow("kubectl delete job carillon-restore\n" + block("apply --kustomize"))
         self.wait_for_voters(3)
         self.cluster.control("release", "--yes")
-        self.assertNotEqual(self.cluster_id(), cluster)
+        restored = self.cluster_id()
+        self.assertNotEqual(restored, cluster)
+        self.run_job("reads-secret")
+
+        (self.cluster.directory / "cluster/helm").symlink_to(engines.REPOSITORY / "cluster/helm")
+        (self.cluster.directory / "admin.token").write_text(self.cluster.token_file.read_text())
+        self.follow(block("access-reset").split("\n", 1)[1])
+        self.follow(for_the_box(block("--set tls.source=secret")))
+        self.cluster.connect()
+        self.assertEqual(self.cluster_id(), restored)
         self.run_job("reads-secret")

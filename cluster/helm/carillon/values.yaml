@@ -36,7 +36,7 @@ securityContext:
 #   podLabels, podAnnotations, extraEnv, extraVolumes, extraVolumeMounts
 
 nodes:
-  # 1, 3, 5 or 7. Before you lower it, remove the surplus members with "clusterctl member remove".
+  # 1, 3, 5 or 7. Before you lower it, remove the surplus members with "clusterctl member remove NODE".
   replicas: 3
   # Whether the nodes must be on different machines: required, preferred or none. "affinity" overrides this.
   antiAffinity: preferred
@@ -63,7 +63,7 @@ workers:
   labels: {}
   # The queues to serve. The default is all queues.
   queues: []
-  # More flags for "clusterd worker".
+  # More flags for the workers.
   extraArgs: []
   # An existing Secret with the key "token", to use instead of the token that the admin pod creates.
   tokenSecret: ""
