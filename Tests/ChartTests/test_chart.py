@@ -198,7 +198,7 @@ class OptionTests(unittest.TestCase):
 
     def test_the_grace_period_follows_the_drain(self):
         objects = render(VARIANTS["everything"])
-        for component, drain in (("worker", 3600), ("pod-worker", 600)):
+        for component, drain in (("worker", 3600), ("pod-worker", 86400)):
             self.assertIn(f"--drain={drain}", container(objects, component)["args"])
             grace = pods(objects)[component]["spec"]["terminationGracePeriodSeconds"]
             self.assertEqual(grace, drain + 15)
@@ -276,7 +276,7 @@ class BadInputTests(unittest.TestCase):
                 return {
                     key: parse(each) if key in ("big.yaml", "clusterd.json") else unpacked(each)
                     for key, each in value.items()
-                    if key != "checksum/config"
+                    if not key.startswith("checksum/")
                 }
             return [unpacked(each) for each in value] if isinstance(value, list) else value
 

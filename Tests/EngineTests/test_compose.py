@@ -1,7 +1,6 @@
 """The cluster of compose.yaml, operated as docs/operate/containers.md describes."""
 
 import os
-import resource
 import shutil
 import threading
 from concurrent.futures import ThreadPoolExecutor
@@ -16,12 +15,6 @@ class Compose(DockerTest):
     def setUp(self):
         self.directory = new_directory() / "container"
         shutil.copytree(BOX / "container", self.directory, copy_function=os.link)
-        # A container cannot have a higher limit than dockerd, which the box cannot raise.
-        limit = min(resource.getrlimit(resource.RLIMIT_NOFILE)[1], 65536)
-        services = "".join(
-            f"  {name}: {{ulimits: {{nofile: {limit}}}}}\n" for name in [*NODES, "worker"]
-        )
-        (self.directory / "compose.override.yaml").write_text(f"services:\n{services}")
         self.addCleanup(run, "docker", "tag", IMAGE, "carillon:local")
         self.addCleanup(self.compose, "down", "--volumes", "--timeout=0")
         self.authority = self.directory / "authority.pem"

@@ -27,8 +27,9 @@ class RunningReleaseTests(KubernetesCase):
         )["spec"]
         template["containers"][0]["env"] = [{"name": "REGION", "value": "eu"}]
         scheme = {"traefik.ingress.kubernetes.io/service.serversscheme": "https"}
+        cls.template, zone = template, {"name": "ZONE", "value": "west"}
         values = {
-            "workers": {"labels": {"note": "$(CARILLON_TOKEN)"}},
+            "workers": {"labels": {"note": "$(CARILLON_TOKEN)"}, "extraEnv": [zone]},
             "pods": {"templates": {"reports": {"spec": template}}},
             "ingress": {"enabled": True, "hosts": [HOST], "path": "/jobs"},
             "service": {"annotations": scheme},
@@ -48,6 +49,16 @@ class RunningReleaseTests(KubernetesCase):
     def test_a_pod_gets_the_template_from_the_values(self):
         log = self.run_job("region", *AS_POD, "--with", "template=reports", "--command", "env")
         self.assertIn("REGION=eu", log)
+        self.template["containers"][0]["env"][0]["value"] = "us"
+        self.cluster.upgrade({"pods": {"templates": {"reports": {"spec": self.template}}}})
+        self.assertIn("REGION=us", self.run_job("region"))
+
+    def test_a_job_gets_the_variables_of_its_worker_from_the_values(self):
+        self.assertIn("[west]", self.run_job("zone", "--command", 'echo "[$ZONE]"'))
+
+    def test_links_in_notifications_lead_to_the_ingress(self):
+        settings = self.cluster.control("notification", "setup", "-o", "json").stdout
+        self.assertEqual(json.loads(settings)["consoleUrl"], f"https://{HOST}/jobs")
 
     def test_the_jobs_namespace_refuses_a_pod_that_is_not_restricted(self):
         create = ["run", "root", "--image", engines.BUSYBOX, "--dry-run=server"]

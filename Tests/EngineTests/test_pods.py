@@ -1,5 +1,6 @@
 """The launcher `kubernetes` on a real Kubernetes, with the rights that docs/guides/pods.md lists."""
 
+import functools
 import itertools
 import json
 import os
@@ -10,6 +11,7 @@ import socket
 import subprocess
 import threading
 import unittest
+from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 import engines
@@ -69,6 +71,9 @@ def write_templates():
     change("host", with_volume({"hostPath": {"path": "/"}}))
     change("unmountable", with_volume({"configMap": {"name": "missing"}}))
     change("small-disk", with_volume({"emptyDir": {"sizeLimit": "1Mi"}}))
+    limited = {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}}
+    setup = {"name": "setup", "image": BUSYBOX, "command": ["sh", "-c", "exit 3"]}
+    change("bad-setup", {"initContainers": [setup | {"securityContext": limited}]})
     change("nowhere", {"nodeSelector": {"gpu": "none"}})
     change("marked", {"containers": [{"name": "job", "env": [{"name": "MARK", "value": "own"}]}]})
 
@@ -134,12 +139,14 @@ class Commands(unittest.TestCase):
         command = """printf %s "$text" | md5sum; echo "$TOKEN $(cat "$FILE")"; echo error >&2
             echo up; until [ -e /tmp/go ]; do sleep 0.2; done; echo '{"n": 7}' >&3"""
         flags = "--param=text", "--secret=token=TOKEN", "--secret=token=file:FILE"
-        run = Run(command, *flags, values=[f"text={AWKWARD}"], memory="64m", cpus="0.1")
+        flags += ("--kill-grace=90s",)
+        run = Run(command, *flags, values=[f"text={AWKWARD}"], memory="64m", cpus="100m")
         pod = run.started()
         name = pod["metadata"]["name"]
         self.assertNotIn(SECRET, json.dumps(pod))
         self.assertNotIn("md5sum", json.dumps(pod))
         self.assertEqual(kubectl("logs", name), "")
+        self.assertEqual(pod["spec"]["terminationGracePeriodSeconds"], 90)
         (container,) = pod["spec"]["containers"]
         self.assertEqual(container["resources"]["limits"], {"cpu": "100m", "memory": "64Mi"})
         self.assertEqual([volume["name"] for volume in pod["spec"]["volumes"]], ["carillon"])
@@ -155,6 +162,7 @@ class Commands(unittest.TestCase):
             (Run("echo why >&2; exit 7"), "FAILED", "why"),
             (Run("kill 0; sleep 60"), "FAILED", "143"),
             (Run("true", "--directory=/missing"), "FAILED", "cannot enter the directory"),
+            (Run("mkdir ~/.cache"), "COMPLETED", ""),
             (Run('test "$MARK" = own', template="marked"), "COMPLETED", ""),
         ]
         for run, *expected in runs:
@@ -205,12 +213,23 @@ class BadInput(unittest.TestCase):
         run.end("FAILED", error)
         self.assertEqual(run.attempts(), [("FAILED", "NOT_STARTED")])
 
+    def start_empty_registry(self):
+        files = functools.partial(SimpleHTTPRequestHandler, directory=engines.new_directory())
+        server = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), files))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        return server.server_port
+
     def test_reason_from_kubernetes_is_the_error(self):
+        registry = self.start_empty_registry()
         pack = 'tar -C "$0" -c etc | docker import - localhost/no-shell:1'
         engines.run("bash", "-o", "pipefail", "-c", pack, home)
         engines.load_image("localhost/no-shell:1")
         cases = [
-            ({"image": "localhost/missing:1"}, "ErrImagePull|ImagePullBackOff"),
+            ({"image": f"localhost:{registry}/missing:1"}, "ErrImagePull.*not found"),
+            ({"image": "localhost:1/down:1", "start_timeout": "15s"}, "within 15s.*Pull"),
+            ({"template": "bad-setup"}, "the init container setup exited with 3"),
+            ({"template": "unknown"}, "use one of"),
             ({"image": "localhost/missing:1", "pull": "never"}, "ErrImageNeverPull"),
             ({"image": "localhost/no-shell:1"}, "/bin/sh"),
             ({"template": "host"}, "violates PodSecurity"),
@@ -223,11 +242,15 @@ class BadInput(unittest.TestCase):
                 self.assert_never_started(run, "")
                 self.assertRegex(run.get()["error"], error)
 
-    def test_full_quota(self):
+    def test_full_quota_delays_the_start_until_its_timeout(self):
         kubectl("create", "quota", "none", "--hard=pods=0")
-        self.addCleanup(kubectl, "delete", "quota", "none")
+        self.addCleanup(kubectl, "delete", "quota", "none", "--ignore-not-found")
         until("the quota counts", lambda: kubectl("get", "quota", "-o=jsonpath={..used}"))
-        self.assert_never_started(Run("true"), "exceeded quota")
+        patient = Run("true")
+        self.assert_never_started(Run("true", start_timeout="8s"), "exceeded quota")
+        self.assertIn("waiting for the pod", patient.log())
+        kubectl("delete", "quota", "none")
+        patient.end("COMPLETED")
 
     def test_options_cannot_add_to_the_pod(self):
         cases = [
@@ -238,7 +261,6 @@ class BadInput(unittest.TestCase):
             {"cpus": '1"'},
             {"namespace": "--all-namespaces"},
             {"template": "../../kubeconfig"},
-            {"template": "unknown"},
             {"service_account": "launcher"},
             {"volumes": "/:/host"},
         ]

@@ -26,8 +26,6 @@ x-node: &node
   tmpfs: [/tmp]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
-  ulimits:
-    nofile: 65536
 
 x-environment: &environment
   CARILLON_FOUNDER: n1

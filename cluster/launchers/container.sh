@@ -8,5 +8,7 @@ read_container_options() {
   option image "($part:[0-9]+/)?$part(/$part)*(:$part)?(@sha256:[0-9a-f]+)?" reports:3
   option pull 'missing|always|never' always ''
   option memory "$size" 512m ''
-  option cpus '[0-9]+(\.[0-9]+)?' 0.5 ''
+  option cpus '[0-9]+(\.[0-9]+)?|[1-9][0-9]{0,8}m' 0.5 ''
+  # Kubernetes writes 0.5 as 500m.
+  [[ $cpus != *m ]] || printf -v cpus %d.%03d $((${cpus%m} / 1000)) $((${cpus%m} % 1000))
 }

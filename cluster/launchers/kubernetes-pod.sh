@@ -19,19 +19,24 @@ first_process+='left=60; while [ -e done ] && may_wait; do pause; done; exit ${e
 # admits no quotes.
 define_pod() {
   local file=$templates/$template.yaml limit='' amounts='' policy='' names unit
+  local times='{.spec.activeDeadlineSeconds},{.spec.terminationGracePeriodSeconds}'
   if [ ! -e "$file" ] && [ "$template" = default ]; then file=${0%/*}/kubernetes-pod.yaml; fi
   names=$(find -L $templates -maxdepth 1 -name '*.yaml' -printf ', %f' 2>/dev/null | sed 's/\.yaml//g') || true
-  [ -e "$file" ] || refuse "the worker has no pod template '$template' in $templates${names:+: use one of ${names:2}}"
+  [ -e "$file" ] ||
+    not_started "the worker has no pod template '$template' in $templates${names:+: use one of ${names:2}}"
   call patch --local --filename "$file" --patch '{}' \
-    --output 'jsonpath={.kind} {.spec.containers[?(@.name=="job")].name} {.spec.activeDeadlineSeconds}' ||
+    --output 'jsonpath={.kind} {.spec.containers[?(@.name=="job")].name} '"$times" ||
     not_started "cannot read the pod template $file: $error"
-  [[ $answer =~ ^Pod\ job\ ([0-9]*)$ ]] || not_started "$file must contain one Pod with a container named 'job'"
+  [[ $answer =~ ^Pod\ job\ ([0-9]*),([0-9]*)$ ]] || not_started "$file must contain one Pod with a container named 'job'"
 
   # A pod can outlive all workers, so Kubernetes also enforces the timeout, a while after the worker would.
   # A job without a timeout has one of ten years.
-  local never=$((10 * 365 * 86400)) own=${BASH_REMATCH[1]} seconds
+  local never=$((10 * 365 * 86400)) own=${BASH_REMATCH[1]} own_grace=${BASH_REMATCH[2]} seconds
   seconds=$((${CARILLON_VAR_CARILLON_TIMEOUT_MS:-${never}000} / 1000 + 600))
   [ $seconds -ge "${own:-$never}" ] || limit="\"activeDeadlineSeconds\": $seconds,"
+  # An eviction gives the command its own grace period, unless the template has one.
+  seconds=$((${CARILLON_KILL_GRACE_MS:-0} / 1000))
+  [[ -n $own_grace || $seconds -le 30 ]] || limit+="\"terminationGracePeriodSeconds\": $seconds,"
   # As for a container, 512m means 512 MiB. Kubernetes would read it as a fraction of a byte.
   unit=${memory//[^kmgKMG]/}
   [ -z "$memory" ] || amounts="\"memory\": \"${memory%%[kmgKMG]*}${unit^}i\""
@@ -86,4 +91,10 @@ last_warning() {
   call get events --field-selector "involvedObject.name=$pod,type=Warning" --output 'jsonpath={.items[-1:].message}' ||
     answer=''
   echo "${answer:-${waiting:-$phase}}"
+}
+
+failed_setup() {
+  local each='{range .status.initContainerStatuses[?(@.state.terminated.exitCode!=0)]}'
+  call get pod "$pod" --output "jsonpath=${each}the init container {.name} exited with {.state.terminated.exitCode} {end}" &&
+    echo "$answer"
 }

@@ -15,6 +15,8 @@ spec:
   containers:
     - name: job
       imagePullPolicy: IfNotPresent
+      # The image has no home directory for this user.
+      env: [{name: HOME, value: /tmp}]
       securityContext:
         allowPrivilegeEscalation: false
         capabilities:

@@ -119,7 +119,7 @@ extension Job {
   /// Whether the job leaves the host of a run that has it as a step, unless the step forbids that.
   public var choosesWorkers: Bool {
     placement?.required.isEmpty == false || target?.mode == .all || target?.mode == .count
-      || (module.isEmpty && !handler.isEmpty)
+      || (module.isEmpty && !handler.isEmpty) || launcher == "kubernetes"
   }
 }
 

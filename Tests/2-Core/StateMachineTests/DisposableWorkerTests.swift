@@ -87,6 +87,39 @@ import Units
     #expect(try run(on: new) == ["plain", "x"])
   }
 
+  enum Departure: CaseIterable { case never, beforeCleanup, duringCleanup }
+
+  @Test(arguments: Departure.allCases, [true, false])
+  mutating func cleanupLeavesItsHostOnlyOnceThatHasGone(departure: Departure, mayMove: Bool) throws
+  {
+    let (old, new) = (ephemeral("old"), ephemeral("new"))
+    node.stepJob("f", ["lock", "work:lock on=host=new", "unlock always"]) {
+      ($0.edition, $0.mayMove, $0.steps[2].undoes) = (2027, mayMove, ["lock"])
+    }
+    let id = node.enqueue("f")
+    #expect(try run(on: old) == ["lock"])
+    try node.continueReloaded()
+    if departure == .beforeCleanup { node.disconnect(old) }
+    #expect(try run(on: new) == ["work"])
+    if departure == .duringCleanup { node.disconnect(old) }
+    for _ in 0..<3 { node.tick(after: .seconds(10)) }
+    #expect(try run(on: new) == (departure == .never ? [] : ["unlock"]))
+    if departure == .never { #expect(try run(on: old) == ["unlock"]) }
+    #expect(node.flowTop(id).state == .completed)
+  }
+
+  @Test mutating func stepThatRunsAJobAsAPodLeavesTheRunsHost() throws {
+    let ordinary = ephemeral("ordinary")
+    let gate = node.worker(on: "gate") {
+      $0.capabilities?.features = ["launchers-only", "launcher:kubernetes"]
+    }
+    node.singleTryJobs("pod") { ($0.handler, $0.command, $0.launcher) = ("", "id", "kubernetes") }
+    node.stepJob("f", ["before", "pod:before job", "after:pod"]) { $0.edition = 2027 }
+    _ = node.enqueue("f")
+    #expect(
+      try run(on: ordinary) + run(on: gate) + run(on: ordinary) == ["before", "pod", "after"])
+  }
+
   @Test mutating func launcherWorkerGetsOnlyTheCommandsOfItsLauncher() throws {
     let worker = launcherWorker("gate")
     node.deploy(files: "1", jobs: ["function": "run"])

@@ -34,6 +34,7 @@ securityContext:
 # The sections nodes, workers, pods and admin each accept these keys, with their meanings in Kubernetes:
 #   resources, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName,
 #   podLabels, podAnnotations, extraEnv, extraVolumes, extraVolumeMounts
+# The variables in workers.extraEnv also reach the jobs. For jobs that run as pods, use pods.templates.
 
 nodes:
   # 1, 3, 5 or 7. Before you lower it, remove the surplus members with "clusterctl member remove NODE".
@@ -86,7 +87,8 @@ pods:
   # The remaining keys describe the workers, as in "workers".
   replicas: 2
   slots: 16
-  drainSeconds: 600
+  # A pod's command ends with its worker, so an old worker stays for up to a day.
+  drainSeconds: 86400
   labels: {}
   queues: []
   extraArgs: []

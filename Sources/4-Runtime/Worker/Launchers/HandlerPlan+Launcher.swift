@@ -91,6 +91,7 @@ extension HandlerPlan {
         "\(lease.execution)-\((created - Instant.epoch).microseconds)"
     }
     variables["CARILLON_COMMAND"] = launch.command
+    variables["CARILLON_KILL_GRACE_MS"] = String(grant.killGrace.milliseconds)
     variables["CARILLON_SHELL"] = shell
     variables["CARILLON_DIRECTORY"] = launch.directory
     variables["CARILLON_WORK"] = "\(scratch)/\(HandlerPlan.work)"

@@ -4,7 +4,16 @@
 {{- $component := index . 1 }}
 {{- $section := last . }}
 {{- $name := print (include "carillon.fullname" $root) "-" $component }}
-{{- $startsPods := eq $component "pod-worker" -}}
+{{- $startsPods := eq $component "pod-worker" }}
+{{- /* A mounted ConfigMap changes a minute late, so new templates get new workers. */}}
+{{- $annotations := ternary (dict "checksum/templates" (toJson $section.templates | sha256sum)) dict $startsPods }}
+{{- /* Jobs inherit only the variables that are named to the worker. */}}
+{{- $passed := ternary (list "KUBECONFIG") list $startsPods }}
+{{- range $section.extraEnv }}
+{{- if and (regexMatch "^[A-Za-z0-9_]+$" .name) (not (hasPrefix "CARILLON_" .name)) }}
+{{- $passed = append $passed .name }}
+{{- end }}
+{{- end -}}
 apiVersion: apps/v1
 kind: Deployment
 {{ include "carillon.metadata" (list $root (print "-" $component)) }}
@@ -18,7 +27,7 @@ spec:
     matchLabels:
       {{- include "carillon.selector" (list $root $component) | nindent 6 }}
   template:
-    {{- include "carillon.podMetadata" (list $root $component $section dict) | nindent 4 }}
+    {{- include "carillon.podMetadata" (list $root $component $section $annotations) | nindent 4 }}
     spec:
       # Keep this 15 s above --drain, so that the worker can report its last results.
       terminationGracePeriodSeconds: {{ add $section.drainSeconds 15 }}
@@ -41,7 +50,9 @@ spec:
             - --label=ephemeral=true
             {{- if $startsPods }}
             - --label=only-via=kubernetes
-            - --worker-environment=KUBECONFIG
+            {{- end }}
+            {{- with $passed }}
+            - --worker-environment={{ join "," . }}
             {{- end }}
             {{- range $key, $value := $section.labels }}
             - {{ include "carillon.literal" (printf "--label=%s=%s" $key $value) }}

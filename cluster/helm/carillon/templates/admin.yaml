@@ -40,6 +40,10 @@ spec:
               value: app.kubernetes.io/name={{ include "carillon.name" . }},app.kubernetes.io/instance={{ .Release.Name }}
             - {name: ACCESS_CONTROL, value: {{ quote .Values.access.enabled }}}
             - {name: TOKEN_HOLDERS, value: {{ quote $holders }}}
+            {{- if .Values.ingress.enabled }}
+            - name: CONSOLE_URL
+              value: {{ include "carillon.literal" (print "https://" (first .Values.ingress.hosts) (trimSuffix "/" .Values.ingress.path)) }}
+            {{- end }}
             {{- if include "carillon.generatesKey" . }}
             - {name: GENERATE_KEY, value: "true"}
             {{- end }}

@@ -101,6 +101,10 @@ final class Requirements: Sendable, Hashable {
     return Requirements(parts)
   }
 
+  /// The launcher that all the commands use, if there is one.
+  var onlyLauncher: String? {
+    parts.isLaunched && parts.launchers.count == 1 ? parts.launchers[0] : nil
+  }
   var addresses: [SSHAddress] { parts.addresses }
   var isCommand: Bool { parts.features.first == .commands }
   var needsSecrets: Bool { parts.features.contains(.secrets) }

@@ -93,7 +93,10 @@ struct FlowMember: Sendable, Hashable {
   /// Whether the member is or contains a cleanup step that failed and was not allowed to.
   var hasFailedCleanup = false
 
-  /// These values are set from machine version 12 on.
+  // These fields are set from machine version 12 on.
+
+  /// Whether the host `ranOn` will not return once its worker has gone.
+  var ranOnEphemeral = false
   var trace: StepTrace {
     get { boxedTrace?.value ?? StepTrace() }
     set { boxedTrace = newValue == StepTrace() ? nil : Boxed(newValue) }
@@ -232,7 +235,7 @@ extension RecordWriter {
     text(rule.forEach)
     flag(member.hasList)
     let mask: UInt8 = (member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0)
-    byte(member.boxedTrace == nil ? mask : mask | 4)
+    byte(mask | (member.boxedTrace == nil ? 0 : 4) | (member.ranOnEphemeral ? 8 : 0))
     text(member.error)
     guard member.hasVersion11Fields else { return }
     text(member.ranOn)
@@ -275,7 +278,7 @@ extension RecordReader {
     let mask = byte()
     (member.isRejected, member.error) = (mask & 1 != 0, text())
     guard mask & 2 != 0 else { return member }
-    member.ranOn = text()
+    (member.ranOn, member.ranOnEphemeral) = (text(), mask & 8 != 0)
     if flag() { member.site = Boxed(RunSite(from: &self)) }
     (member.rule.condition, member.outputs) = (number(), labels())
     member.matches = (0..<items()).map { _ in .init(condition: number(), terms: number()) }

@@ -55,6 +55,7 @@ extension StateMachine {
       handler: jobs[version: version].definition.handler)
     job.placement = jobs[version: version].placement
     job.target = jobs[version: version].definition.policy.flow?.value.target
+    job.launcher = jobs[version: version].requirements?.onlyLauncher ?? ""
     return job.choosesWorkers
   }
 
@@ -112,7 +113,8 @@ extension StateMachine {
   }
 
   /// Returns the host of the first work that a cleanup step undoes and that is placed alike. For an
-  /// item of that step, it is the host of the same item.
+  /// item of that step, it is the host of the same item. It is empty if that host was ephemeral and has
+  /// gone, because what is left to clean up is then outside the host.
   private func hostOfWork(cleanedUpBy index: Int, in id: RecordID, item: (Int, Bytes)? = nil)
     -> String?
   {
@@ -133,6 +135,9 @@ extension StateMachine {
       let own = version.flatMap { step.spread == nil ? jobs[version: $0].placement.required : nil }
       return own.flatMap { $0.isEmpty ? nil : Bytes($0.utf8) }
     }
+    func host(of member: FlowMember) -> String {
+      member.ranOnEphemeral && !knows(host: member.ranOn) ? "" : member.ranOn
+    }
     let cleanup = definition[step: members[index].name]
     guard let own = place(of: members[index]) else { return nil }
     let on = definition.steps.selector(of: cleanup)
@@ -148,11 +153,11 @@ extension StateMachine {
     if let (position, input) = item {
       for step in work where step.hasList && place(of: step) ?? [] == own {
         let same = step.inner.dropFirst(position).first.flatMap { $0.input == input ? $0 : nil }
-        let host = (same ?? step.inner.first { $0.input == input })?.ranOn ?? ""
-        if !host.isEmpty { return host }
+        let found = same ?? step.inner.first { $0.input == input }
+        if let found, !found.ranOn.isEmpty { return host(of: found) }
       }
     }
-    return work.first { !$0.ranOn.isEmpty && place(of: $0) == own }?.ranOn ?? outer
+    return work.first { !$0.ranOn.isEmpty && place(of: $0) == own }.map(host(of:)) ?? outer
   }
 
   /// Records the host on which a part starts. The first part to start chooses the run's host, so a later
@@ -168,6 +173,8 @@ extension StateMachine {
       && executions[slot].launch?.has(.stopAnywhere) == true
       && !hasWorkspace(executions[slot].version)
     let (host, worker) = (isElsewhere ? "" : hostLabel(of: slot), sessions[session].name)
+    let isEphemeral =
+      !isElsewhere && sessions[session].isEphemeral && executions[slot].addedHost.isEmpty
     let (owner, root) = (options.siteOwner, hostOwner(of: options.siteOwner))
     let isFirst = options.boundHost.isEmpty && flows[root]?.progress.site.host.isEmpty == true
     if isFirst { flows.update(root, &output) { $0.site.host = host } }
@@ -183,6 +190,7 @@ extension StateMachine {
     if options.sharesOnlyHost { site = site?.withoutWorkspace }
     flows.update(member: index, of: options.parent, &output) {
       ($0.ranOn, $0.site, $0.awaySince) = (host, site.map(Boxed.init), .epoch)
+      $0.ranOnEphemeral = isEphemeral
     }
     // A sub-flow, or a step with items, runs where its first part does.
     var part = options
@@ -190,7 +198,9 @@ extension StateMachine {
       let index = above.memberIndex, flows[above.parent]?.members[index].ranOn.isEmpty == true,
       !above.step.isEmpty
     {
-      flows.update(member: index, of: above.parent, &output) { $0.ranOn = host }
+      flows.update(member: index, of: above.parent, &output) {
+        ($0.ranOn, $0.ranOnEphemeral) = (host, isEphemeral)
+      }
       part = above
     }
   }

@@ -86,6 +86,10 @@ extension StateMachine {
       let host = options.boundHost
       let isAway =
         known.flatMap { $0.host == host ? $0.isAway : nil } ?? isHostAway(of: member.execution)
+      if isAway, version.follows(.disposableWorkers), !knows(host: host) {
+        rebind(slot, &output)
+        if executions[slot].options.flow?.boundHost.isEmpty == true { continue }
+      }
       if member.kind == .items { known = (host, isAway) }
       let action = isAway ? lostHostActionByRules(for: slot, index, options) : .wait
       let wait =
