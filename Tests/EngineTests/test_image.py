@@ -4,7 +4,7 @@ import re
 import shutil
 
 from containers import EXAMPLE, LOCKED_DOWN, Container, DockerTest, inside
-from engines import BOX, IMAGE, new_directory, run, until
+from engines import ADDRESS, BOX, IMAGE, new_directory, run, until
 from playwright.sync_api import expect, sync_playwright
 
 
@@ -42,6 +42,16 @@ class SingleNode(DockerTest):
         self.assertEqual(first, "401")
         until("the hint appears", lambda: "clusterctl console" in node.log)
         self.assertNotIn("cl_", node.log)
+
+    def test_the_address_can_be_set_later_and_is_then_kept(self):
+        volume = self.new_volume()
+        address, published = f"{ADDRESS}:17650", "--publish=17650:7600"
+        for options in [], [published, f"--env=CARILLON_ADVERTISE={address}"], [published]:
+            node = self.start(volume, *options)
+            until("the hint appears", lambda node=node: "clusterctl console" in node.log)
+            members = inside(node).control("member", "list").stdout
+            self.assertEqual(address in members, bool(options), members + node.log)
+            run("docker", "stop", node.name)
 
     def test_a_new_container_keeps_the_data_and_closes_an_open_cluster(self):
         volume = self.new_volume()

@@ -130,6 +130,6 @@ settle() {
   fi
   outlast_grace || return 0
   state=left hint=' (to keep such processes, set keepBackground on the job or the step)'
-  ! is_interrupted || hint=''
+  ! is_interrupted && [ -z "${is_in_pod:-}" ] || hint=''
   echo "killing these processes, which were left running: $(name_left)$hint"
 }

@@ -108,6 +108,25 @@ import Units
     #expect(node.flowTop(id).state == .completed)
   }
 
+  @Test(arguments: ["lock", "far", "none", "all"], [FlowStep.When.always, .failure])
+  mutating func runThatMayNotMoveFailsSoonAndStillCleansUp(undoes: String, when: FlowStep.When)
+    throws
+  {
+    let (old, new) = (ephemeral("old"), ephemeral("new"))
+    node.stepJob("f", ["lock", "far:lock on=host=new", "work:far", "tidy always"]) {
+      ($0.edition, $0.steps[3].when) = (2027, when)
+      ($0.steps[3].undoesNothing, $0.steps[3].undoesAll) = (undoes == "none", undoes == "all")
+      if ["lock", "far"].contains(undoes) { $0.steps[3].undoes = [undoes] }
+      $0.steps[3].needs = ["work"]
+    }
+    let id = node.enqueue("f")
+    #expect(try run(on: old) + run(on: new) == ["lock", "far"])
+    node.disconnect(old)
+    for _ in 0..<4 { node.tick(after: .seconds(10)) }
+    #expect(try run(on: new) == ["tidy"])
+    #expect(node.flowNodes(id).first { $0.step == "work" }?.execution?.endReason == "HOST_AWAY")
+  }
+
   @Test mutating func stepThatRunsAJobAsAPodLeavesTheRunsHost() throws {
     let ordinary = ephemeral("ordinary")
     let gate = node.worker(on: "gate") {

@@ -34,7 +34,8 @@ securityContext:
 # The sections nodes, workers, pods and admin each accept these keys, with their meanings in Kubernetes:
 #   resources, nodeSelector, tolerations, affinity, topologySpreadConstraints, priorityClassName,
 #   podLabels, podAnnotations, extraEnv, extraVolumes, extraVolumeMounts
-# The variables in workers.extraEnv also reach the jobs. For jobs that run as pods, use pods.templates.
+# The variables in workers.extraEnv also reach every job, if their names are valid in a shell. Logs do not mask
+# them, so store credentials as Carillon's secrets instead. For jobs that run as pods, use pods.templates.
 
 nodes:
   # 1, 3, 5 or 7. Before you lower it, remove the surplus members with "clusterctl member remove NODE".

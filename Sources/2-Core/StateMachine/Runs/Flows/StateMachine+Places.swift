@@ -108,8 +108,20 @@ extension StateMachine {
     if let site = flows[part.siteOwner]?.progress.site, !site.worker.isEmpty {
       return part.sharesOnlyHost ? site.withoutWorkspace : site
     }
-    let host = flows[hostOwner(of: part.siteOwner)]?.progress.site.host
-    return RunSite(host: hostOfWork(cleanedUpBy: index, in: id) ?? host ?? "")
+    let root = hostOwner(of: part.siteOwner)
+    if let host = hostOfWork(cleanedUpBy: index, in: id) { return RunSite(host: host) }
+    let isCleanup =
+      flows[id]?.members[index].rule.isCleanup == true
+      || flow(cleanedUpBy: flows[id]?.source.options) != nil
+    return RunSite(
+      host: isCleanup && hasLostHostForGood(root) ? "" : flows[root]?.progress.site.host ?? "")
+  }
+
+  /// Whether the run's host was ephemeral, and has gone.
+  func hasLostHostForGood(_ root: RecordID) -> Bool {
+    guard let flow = flows[root], case let host = flow.progress.site.host else { return false }
+    return flow.members.contains { $0.ranOnEphemeral && $0.ranOn.utf8.elementsEqual(host.utf8) }
+      && !knows(host: host)
   }
 
   /// Returns the host of the first work that a cleanup step undoes and that is placed alike. For an

@@ -95,7 +95,8 @@ extension StateMachine {
       let wait =
         action != .move && (isCleanupPart(options) || hosts.maintenance[host] != nil)
         ? cleanupWait(for: host, limit: nil)
-        : action == .wait ? Target().hostWait : StateMachine.waitBeforeMove
+        : action == .wait && !hasLostHostForGood(hostOwner(of: options.siteOwner))
+          ? Target().hostWait : StateMachine.waitBeforeMove
       guard hasWaited(wait, slot, isAway: isAway, &budget, &output) else { continue }
       guard action == .move else {
         let reason = action == .fail ? FlowReason.hostUnsuitable : FlowReason.hostAway
