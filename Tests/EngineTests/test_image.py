@@ -52,6 +52,9 @@ class SingleNode(DockerTest):
             members = inside(node).control("member", "list").stdout
             self.assertEqual(address in members, bool(options), members + node.log)
             run("docker", "stop", node.name)
+        node = self.start(volume, "--env=CARILLON_ADVERTISE=localhost:7600")
+        certificate = "/var/lib/carillon/pki/n1/certificate.pem"
+        self.assertIn(ADDRESS, node.exec("clusterctl", "cert", "show", certificate).stdout)
 
     def test_a_new_container_keeps_the_data_and_closes_an_open_cluster(self):
         volume = self.new_volume()

@@ -127,6 +127,35 @@ import Units
     #expect(node.flowNodes(id).first { $0.step == "work" }?.execution?.endReason == "HOST_AWAY")
   }
 
+  @Test mutating func cleanupOfALastingHostWaitsForItAlthoughEarlierWorkWasEphemeral() throws {
+    let (old, lasting, other) = (ephemeral("old"), node.join("lasting"), ephemeral("other"))
+    node.stepJob("f", ["a", "b:a", "c:b", "tidy always"]) { $0.steps[3].undoes = ["a", "b"] }
+    _ = node.enqueue("f")
+    for (session, step) in [(old, "a"), (lasting, "b")] {
+      #expect(try run(on: session) == [step])
+      node.disconnect(session)
+      for _ in 0..<3 { node.tick(after: .seconds(10)) }
+    }
+    #expect(try run(on: other) + run(on: other) == ["c"])
+    let returned = node.join("lasting")
+    #expect(try run(on: returned) == ["tidy"])
+  }
+
+  @Test mutating func cleanupJobWithoutAWorkspaceOutlivesTheFlowsWorkspace() throws {
+    let workers = ["old", "new"].map { host in
+      node.worker(on: host, ["ephemeral": "true"]) { $0.capabilities?.features.append("workspace") }
+    }
+    node.singleTryJobs("unlock") { ($0.handler, $0.command) = ("", "id") }
+    node.stepJob("f", ["lock", "work:lock", "unlock job always"]) {
+      ($0.edition, $0.workspace, $0.steps[2].undoes) = (2027, true, ["lock"])
+    }
+    _ = node.enqueue("f")
+    #expect(try run(on: workers[0]) == ["lock"])
+    node.disconnect(workers[0])
+    for _ in 0..<4 { node.tick(after: .seconds(10)) }
+    #expect(try run(on: workers[1]) == ["unlock"])
+  }
+
   @Test mutating func stepThatRunsAJobAsAPodLeavesTheRunsHost() throws {
     let ordinary = ephemeral("ordinary")
     let gate = node.worker(on: "gate") {

@@ -105,16 +105,17 @@ extension StateMachine {
     if mutations.contains(.cleansUpAnywhere), flows[id]?.members[index].rule.isCleanup == true {
       return RunSite()
     }
-    if let site = flows[part.siteOwner]?.progress.site, !site.worker.isEmpty {
-      return part.sharesOnlyHost ? site.withoutWorkspace : site
-    }
     let root = hostOwner(of: part.siteOwner)
-    if let host = hostOfWork(cleanedUpBy: index, in: id) { return RunSite(host: host) }
-    let isCleanup =
-      flows[id]?.members[index].rule.isCleanup == true
-      || flow(cleanedUpBy: flows[id]?.source.options) != nil
-    return RunSite(
-      host: isCleanup && hasLostHostForGood(root) ? "" : flows[root]?.progress.site.host ?? "")
+    let isReleased =
+      hasLostHostForGood(root)
+      && (flows[id]?.members[index].rule.isCleanup == true
+        || flow(cleanedUpBy: flows[id]?.source.options) != nil)
+    if let site = flows[part.siteOwner]?.progress.site, !site.worker.isEmpty {
+      guard part.sharesOnlyHost else { return site }
+      if !isReleased { return site.withoutWorkspace }
+    }
+    let host = isReleased ? nil : flows[root]?.progress.site.host
+    return RunSite(host: hostOfWork(cleanedUpBy: index, in: id) ?? host ?? "")
   }
 
   /// Whether the run's host was ephemeral, and has gone.
@@ -169,7 +170,8 @@ extension StateMachine {
         if let found, !found.ranOn.isEmpty { return host(of: found) }
       }
     }
-    return work.first { !$0.ranOn.isEmpty && place(of: $0) == own }.map(host(of:)) ?? outer
+    let hosts = work.filter { !$0.ranOn.isEmpty && place(of: $0) == own }.map(host(of:))
+    return hosts.first { !$0.isEmpty } ?? hosts.first ?? outer
   }
 
   /// Records the host on which a part starts. The first part to start chooses the run's host, so a later
