@@ -23,7 +23,10 @@ class HelmMissing(Exception):
 def helm() -> str:
     """Returns the path of the pinned Helm, because other versions format their output differently."""
     command = ["cluster/package/conda-forge", "cluster/helm/helm.txt"]
-    done = subprocess.run(command, capture_output=True, text=True)
+    try:
+        done = subprocess.run(command, capture_output=True, text=True)
+    except OSError as error:
+        raise HelmMissing(str(error)) from None
     if done.returncode != 0:
         raise HelmMissing(done.stderr.strip())
     return f"{done.stdout.strip()}/kubernetes-helm/bin/helm"

@@ -1565,6 +1565,7 @@ import nothing from the library, and import asyncio only for a coroutine.
 
 from __future__ import annotations
 
+import _thread
 import contextvars
 import gc
 import sys
@@ -1581,7 +1582,7 @@ _MAX_FAILURES = 100
 
 current: contextvars.ContextVar[Work | None] = contextvars.ContextVar("carillon_work", default=None)
 _task_class: Any = None
-_is_collecting = False
+_collecting_thread = 0
 
 
 class Work:
@@ -1716,7 +1717,8 @@ def watch_coroutines(warnings: Any) -> None:
 
     def dropped(coroutine: Any) -> None:
         # The garbage collector may run in any handler, and free the coroutine of another.
-        if (work := _open_work()) and work.is_awaited and not _is_collecting:
+        is_collecting = _collecting_thread == _thread.get_ident()
+        if (work := _open_work()) and work.is_awaited and not is_collecting:
             name = coroutine.__qualname__
             work.never_awaited = (
                 f"coroutine {name!r} was never awaited, so it has not run: await it"
@@ -1724,8 +1726,8 @@ def watch_coroutines(warnings: Any) -> None:
         original(coroutine)
 
     def note_collection(phase: str, _: object) -> None:
-        global _is_collecting
-        _is_collecting = phase == "start"
+        global _collecting_thread
+        _collecting_thread = _thread.get_ident() if phase == "start" else 0
 
     warnings._warn_unawaited_coroutine = dropped
     gc.callbacks.append(note_collection)
