@@ -174,7 +174,7 @@ class Commands(unittest.TestCase):
         run = Run("sleep 600 & seq 50000; seq 50001 60000 >&2")
         run.end("COMPLETED")
         self.assertEqual(len([word for word in run.log().split() if word.isdigit()]), 60000)
-        self.assertRegex(run.log(), r"left running: sleep \(\d+\) ")
+        self.assertRegex(run.log(), r"left running: sleep \(\d+\)\n")
 
     def test_exceeding_a_limit_is_the_jobs_own_failure(self):
         memory = Run("tail /dev/zero", memory="32Mi")
