@@ -408,8 +408,10 @@ public struct Execution: WireMessage {
   public var parameters: [Label] = []
   /// Whether the execution records a run of a watched job, which the cluster neither starts nor stops.
   public var watched: Bool = false
+  /// Whether the execution was a dead letter, and has been discarded instead of requeued.
+  public var dismissed: Bool = false
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false, dismissed: Bool = false) {
     self.id = id
     self.state = state
     self.job = job
@@ -485,6 +487,7 @@ public struct Execution: WireMessage {
     self.reportError = reportError
     self.parameters = parameters
     self.watched = watched
+    self.dismissed = dismissed
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -1920,6 +1923,127 @@ public struct ListLogsResponse: WireMessage {
   public init() {}
 }
 
+/// The request for SearchLogs.
+public struct SearchLogsRequest: WireMessage {
+  /// The text to find within a line, at most 1,024 bytes. It is not a pattern. Required.
+  public var text: String = ""
+  /// The ID of an execution. The search covers all its attempts, steps, hosts and children. Set either
+  /// this field or `job`.
+  public var execution: String = ""
+  /// The name or ID of a job. The search covers its stored runs, newest first.
+  public var job: String = ""
+  /// If true, upper and lower case differ.
+  public var matchCase: Bool = false
+  /// The maximum number of matches in the page, at most 1,000. The default is 50.
+  public var pageSize: UInt32 = 0
+  /// The `next_page_token` of the previous page. Leave it empty for the first page.
+  public var pageToken: String = ""
+
+  public init(text: String = "", execution: String = "", job: String = "", matchCase: Bool = false, pageSize: UInt32 = 0, pageToken: String = "") {
+    self.text = text
+    self.execution = execution
+    self.job = job
+    self.matchCase = matchCase
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+  }
+
+  public init() {}
+}
+
+/// The response of SearchLogs.
+public struct SearchLogsResponse: WireMessage {
+  /// Why a call ended before it had searched everything.
+  public enum Limit: WireEnum {
+    case unspecified
+    /// The page is full.
+    case matches
+    /// The call has read as much as one call may.
+    case bytes
+    /// The call has taken as long as one call may.
+    case time
+    /// A value that this build does not know. It is preserved when encoding.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .matches
+      case 2: self = .bytes
+      case 3: self = .time
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .matches: 1
+      case .bytes: 2
+      case .time: 3
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "LIMIT_UNSPECIFIED"
+      case .matches: "MATCHES"
+      case .bytes: "BYTES"
+      case .time: "TIME"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .matches, .bytes, .time]
+  }
+
+  /// A line that contains the text.
+  public struct Match: WireMessage {
+    /// The ID of the run whose log has the line.
+    public var run: String = ""
+    /// The line. Its `execution` is always set.
+    public var line: LogLine?
+
+    public init(run: String = "", line: LogLine? = nil) {
+      self.run = run
+      self.line = line
+    }
+
+    public init() {}
+  }
+
+  /// The matches, by run from the newest to the oldest, and within a run in the order of its log.
+  public var matches: [SearchLogsResponse.Match] = []
+  /// The token that continues the search. It is empty if everything has been searched.
+  public var nextPageToken: String = ""
+  /// Why the call ended early. It is not set if everything has been searched.
+  public var limit: SearchLogsResponse.Limit = .unspecified
+  /// The ID of the run at which the call stopped. Older runs have not been searched.
+  public var lastRun: String = ""
+  /// When that run was created.
+  public var lastRunTime: Instant?
+  /// The number of runs that this call searched to their end.
+  public var searchedRuns: UInt32 = 0
+  /// The number of bytes of log text that this call searched.
+  public var searchedBytes: UInt64 = 0
+  /// Human-readable warnings about logs that could not be searched, or only in part.
+  public var warnings: [String] = []
+
+  public init(matches: [SearchLogsResponse.Match] = [], nextPageToken: String = "", limit: SearchLogsResponse.Limit = .unspecified, lastRun: String = "", lastRunTime: Instant? = nil, searchedRuns: UInt32 = 0, searchedBytes: UInt64 = 0, warnings: [String] = []) {
+    self.matches = matches
+    self.nextPageToken = nextPageToken
+    self.limit = limit
+    self.lastRun = lastRun
+    self.lastRunTime = lastRunTime
+    self.searchedRuns = searchedRuns
+    self.searchedBytes = searchedBytes
+    self.warnings = warnings
+  }
+
+  public init() {}
+}
+
 public struct FollowExecutionRequest: WireMessage {
   /// The ID of the execution.
   public var execution: String = ""
@@ -2176,14 +2300,22 @@ public struct GetRunPlanRequest: WireMessage {
 }
 
 public struct PreviewRunRequest: WireMessage {
-  /// The request to run a job. Set either this field or `command`.
+  /// The request to run a job. Set either this field or `command`. With `schedule` or `requeue`, it is
+  /// optional, and only its payload is used, in place of the stored one.
   public var request: EnqueueRequest?
   /// The request to run a one-off command.
   public var command: RunCommandRequest?
+  /// The schedule whose run is previewed, given by ID, by `job/name`, or by name alone if that is unique.
+  public var schedule: String = ""
+  /// The ID of the ended execution whose requeue is previewed. The plan then has no parts, because a dry
+  /// run of RequeueExecutions lists them.
+  public var requeue: String = ""
 
-  public init(request: EnqueueRequest? = nil, command: RunCommandRequest? = nil) {
+  public init(request: EnqueueRequest? = nil, command: RunCommandRequest? = nil, schedule: String = "", requeue: String = "") {
     self.request = request
     self.command = command
+    self.schedule = schedule
+    self.requeue = requeue
   }
 
   public init() {}
@@ -2284,6 +2416,77 @@ public struct RunPlan: WireMessage {
     public init() {}
   }
 
+  /// A value that the run receives.
+  public struct Value: WireMessage {
+    /// Where a value comes from.
+    public enum Source: WireEnum {
+      case unspecified
+      /// The request gives the value.
+      case request
+      /// The value is in the schedule's payload.
+      case schedule
+      /// The value is in the payload of the run that is repeated.
+      case earlierRun
+      /// The value is the default of the job's parameter.
+      case jobDefault
+      /// A value that this build does not know. It is preserved when encoding.
+      case unrecognized(Int32)
+
+      public init(rawValue: Int32) {
+        switch rawValue {
+        case 0: self = .unspecified
+        case 1: self = .request
+        case 2: self = .schedule
+        case 3: self = .earlierRun
+        case 4: self = .jobDefault
+        default: self = .unrecognized(rawValue)
+        }
+      }
+
+      public var rawValue: Int32 {
+        switch self {
+        case .unspecified: 0
+        case .request: 1
+        case .schedule: 2
+        case .earlierRun: 3
+        case .jobDefault: 4
+        case .unrecognized(let value): value
+        }
+      }
+
+      public var protoName: String? {
+        switch self {
+        case .unspecified: "SOURCE_UNSPECIFIED"
+        case .request: "REQUEST"
+        case .schedule: "SCHEDULE"
+        case .earlierRun: "EARLIER_RUN"
+        case .jobDefault: "JOB_DEFAULT"
+        case .unrecognized: nil
+        }
+      }
+
+      public static let allCases: [Self] = [.unspecified, .request, .schedule, .earlierRun, .jobDefault]
+    }
+
+    /// The name of the parameter, or of a top-level field of the payload.
+    public var name: String = ""
+    /// The beginning of the value, as text. Passwords are masked.
+    public var value: String = ""
+    /// Where the value comes from.
+    public var source: RunPlan.Value.Source = .unspecified
+    /// The values that the job's other schedules or its default give instead, such as `nightly: dry`.
+    public var alternatives: [String] = []
+
+    public init(name: String = "", value: String = "", source: RunPlan.Value.Source = .unspecified, alternatives: [String] = []) {
+      self.name = name
+      self.value = value
+      self.source = source
+      self.alternatives = alternatives
+    }
+
+    public init() {}
+  }
+
   /// The run itself, followed by its steps and children, depth first.
   public var parts: [RunPlan.Part] = []
   /// Whether parts were omitted because there are too many.
@@ -2296,14 +2499,20 @@ public struct RunPlan: WireMessage {
   public var fixed: Bool = false
   /// Human-readable warnings about the request.
   public var warnings: [String] = []
+  /// The entries of `warnings` with their codes, in the same order. Only PreviewRun sets this field.
+  public var warningDetails: [Warning] = []
+  /// The first 100 values that the run receives. Only PreviewRun sets this field.
+  public var values: [RunPlan.Value] = []
 
-  public init(parts: [RunPlan.Part] = [], truncated: Bool = false, overrides: [FieldChange] = [], fingerprint: String = "", fixed: Bool = false, warnings: [String] = []) {
+  public init(parts: [RunPlan.Part] = [], truncated: Bool = false, overrides: [FieldChange] = [], fingerprint: String = "", fixed: Bool = false, warnings: [String] = [], warningDetails: [Warning] = [], values: [RunPlan.Value] = []) {
     self.parts = parts
     self.truncated = truncated
     self.overrides = overrides
     self.fingerprint = fingerprint
     self.fixed = fixed
     self.warnings = warnings
+    self.warningDetails = warningDetails
+    self.values = values
   }
 
   public init() {}
@@ -2616,6 +2825,7 @@ extension Execution: @unsafe ProtobufCBacked {
       self.parameters = try unsafe Reading.labels(c.pointee.n_parameters, "parameters") { place in unsafe (c.pointee.parameters[place]?.pointee.key, c.pointee.parameters[place]?.pointee.value) }
     }
     self.watched = unsafe c.pointee.watched != 0
+    self.dismissed = unsafe c.pointee.dismissed != 0
   }
 
   @inline(never)
@@ -2840,6 +3050,7 @@ extension Execution: @unsafe ProtobufCBacked {
       }
     }
     unsafe c.pointee.watched = watched ? 1 : 0
+    unsafe c.pointee.dismissed = dismissed ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2925,6 +3136,7 @@ extension Execution: @unsafe ProtobufCBacked {
     writer.field("reportError", reportError)
     writer.field("parameters", labels: parameters)
     writer.field("watched", watched)
+    writer.field("dismissed", dismissed)
     writer.endObject()
   }
 }
@@ -4793,10 +5005,190 @@ extension ListLogsResponse: @unsafe ProtobufCBacked {
   }
 }
 
+extension SearchLogsRequest: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SearchLogsRequest
+  public static var typeName: String { "carillon.v1.SearchLogsRequest" }
+  public static var rules: MessageRules { MessageRules(122) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__search_logs_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.text.len > 0 { self.text = try unsafe Reading.text(c.pointee.text, "text") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    self.matchCase = unsafe c.pointee.match_case != 0
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__search_logs_request__init(c)
+    if !text.isEmpty {
+      unsafe c.pointee.text = Writing.bytes(text)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    unsafe c.pointee.match_case = matchCase ? 1 : 0
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("text", text)
+    writer.field("execution", execution)
+    writer.field("job", job)
+    writer.field("matchCase", matchCase)
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.endObject()
+  }
+}
+
+extension SearchLogsResponse: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SearchLogsResponse
+  public static var typeName: String { "carillon.v1.SearchLogsResponse" }
+  public static var rules: MessageRules { MessageRules(123) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__search_logs_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.n_matches > 0 {
+      self.matches = try unsafe Reading.messages(c.pointee.n_matches, c.pointee.matches, "matches")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+    self.limit = SearchLogsResponse.Limit(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.limit.rawValue))
+    if unsafe c.pointee.last_run.len > 0 { self.lastRun = try unsafe Reading.text(c.pointee.last_run, "last_run") }
+    if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
+    self.searchedRuns = unsafe c.pointee.searched_runs
+    self.searchedBytes = unsafe c.pointee.searched_bytes
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__search_logs_response__init(c)
+    if !matches.isEmpty {
+      unsafe c.pointee.n_matches = matches.count
+      unsafe c.pointee.matches = Writing.messages(matches)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+    unsafe c.pointee.limit = .init(rawValue: .init(truncatingIfNeeded: limit.rawValue))
+    if !lastRun.isEmpty {
+      unsafe c.pointee.last_run = Writing.bytes(lastRun)
+    }
+    if let lastRunTime {
+      unsafe c.pointee.last_run_time = Writing.instant(lastRunTime)
+    }
+    unsafe c.pointee.searched_runs = searchedRuns
+    unsafe c.pointee.searched_bytes = searchedBytes
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("matches", matches)
+    writer.field("nextPageToken", nextPageToken)
+    writer.field("limit", limit)
+    writer.field("lastRun", lastRun)
+    writer.field("lastRunTime", lastRunTime)
+    writer.field("searchedRuns", searchedRuns)
+    writer.field("searchedBytes", searchedBytes)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
+extension SearchLogsResponse.Match: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__SearchLogsResponse__Match
+  public static var typeName: String { "carillon.v1.SearchLogsResponse.Match" }
+  public static var rules: MessageRules { MessageRules(124) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__search_logs_response__match()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.run.len > 0 { self.run = try unsafe Reading.text(c.pointee.run, "run") }
+    if unsafe c.pointee.line != nil {
+      self.line = try unsafe Reading.message(c.pointee.line, "line")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__search_logs_response__match__init(c)
+    if !run.isEmpty {
+      unsafe c.pointee.run = Writing.bytes(run)
+    }
+    if let line {
+      unsafe c.pointee.line = Writing.message(line)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("run", run)
+    writer.field("line", line)
+    writer.endObject()
+  }
+}
+
 extension FollowExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -4849,7 +5241,7 @@ extension FollowExecutionRequest: @unsafe ProtobufCBacked {
 extension FollowExecutionResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -4931,7 +5323,7 @@ extension FollowExecutionResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -4975,7 +5367,7 @@ extension ListOutcomesRequest: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -5017,7 +5409,7 @@ extension ListOutcomesResponse: @unsafe ProtobufCBacked {
 extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -5071,7 +5463,7 @@ extension ListOutcomesResponse.Minute: @unsafe ProtobufCBacked {
 extension GetFlowRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -5121,7 +5513,7 @@ extension GetFlowRequest: @unsafe ProtobufCBacked {
 extension FlowNode: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -5243,7 +5635,7 @@ extension FlowNode: @unsafe ProtobufCBacked {
 extension GetFlowResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -5290,7 +5682,7 @@ extension GetFlowResponse: @unsafe ProtobufCBacked {
 extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -5342,7 +5734,7 @@ extension ApproveExecutionRequest: @unsafe ProtobufCBacked {
 extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }
@@ -5386,7 +5778,7 @@ extension RefuseExecutionRequest: @unsafe ProtobufCBacked {
 extension GetRunPlanRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetRunPlanRequest
   public static var typeName: String { "carillon.v1.GetRunPlanRequest" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(135) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_run_plan_request()
   }
@@ -5425,7 +5817,7 @@ extension GetRunPlanRequest: @unsafe ProtobufCBacked {
 extension PreviewRunRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewRunRequest
   public static var typeName: String { "carillon.v1.PreviewRunRequest" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(136) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_run_request()
@@ -5450,6 +5842,8 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
     if unsafe c.pointee.command != nil {
       self.command = try unsafe Reading.message(c.pointee.command, "command")
     }
+    if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
+    if unsafe c.pointee.requeue.len > 0 { self.requeue = try unsafe Reading.text(c.pointee.requeue, "requeue") }
   }
 
   @inline(never)
@@ -5461,12 +5855,20 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
     if let command {
       unsafe c.pointee.command = Writing.message(command)
     }
+    if !schedule.isEmpty {
+      unsafe c.pointee.schedule = Writing.bytes(schedule)
+    }
+    if !requeue.isEmpty {
+      unsafe c.pointee.requeue = Writing.bytes(requeue)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("request", request)
     writer.field("command", command)
+    writer.field("schedule", schedule)
+    writer.field("requeue", requeue)
     writer.endObject()
   }
 }
@@ -5474,7 +5876,7 @@ extension PreviewRunRequest: @unsafe ProtobufCBacked {
 extension RunPlan: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan
   public static var typeName: String { "carillon.v1.RunPlan" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan()
   }
@@ -5504,6 +5906,12 @@ extension RunPlan: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    if unsafe c.pointee.n_warning_details > 0 {
+      self.warningDetails = try unsafe Reading.messages(c.pointee.n_warning_details, c.pointee.warning_details, "warning_details")
+    }
+    if unsafe c.pointee.n_values > 0 {
+      self.values = try unsafe Reading.messages(c.pointee.n_values, c.pointee.values, "values")
+    }
   }
 
   @inline(never)
@@ -5526,6 +5934,14 @@ extension RunPlan: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    if !warningDetails.isEmpty {
+      unsafe c.pointee.n_warning_details = warningDetails.count
+      unsafe c.pointee.warning_details = Writing.messages(warningDetails)
+    }
+    if !values.isEmpty {
+      unsafe c.pointee.n_values = values.count
+      unsafe c.pointee.values = Writing.messages(values)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -5536,6 +5952,8 @@ extension RunPlan: @unsafe ProtobufCBacked {
     writer.field("fingerprint", fingerprint)
     writer.field("fixed", fixed)
     writer.field("warnings", warnings)
+    writer.field("warningDetails", warningDetails)
+    writer.field("values", values)
     writer.endObject()
   }
 }
@@ -5543,7 +5961,7 @@ extension RunPlan: @unsafe ProtobufCBacked {
 extension RunPlan.Host: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Host
   public static var typeName: String { "carillon.v1.RunPlan.Host" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__host()
   }
@@ -5591,7 +6009,7 @@ extension RunPlan.Host: @unsafe ProtobufCBacked {
 extension RunPlan.Part: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunPlan__Part
   public static var typeName: String { "carillon.v1.RunPlan.Part" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_plan__part()
   }
@@ -5727,10 +6145,65 @@ extension RunPlan.Part: @unsafe ProtobufCBacked {
   }
 }
 
+extension RunPlan.Value: @unsafe ProtobufCBacked {
+  typealias Carrier = Carillon__V1__RunPlan__Value
+  public static var typeName: String { "carillon.v1.RunPlan.Value" }
+  public static var rules: MessageRules { MessageRules(140) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__run_plan__value()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.value.len > 0 { self.value = try unsafe Reading.text(c.pointee.value, "value") }
+    self.source = RunPlan.Value.Source(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.source.rawValue))
+    if unsafe c.pointee.n_alternatives > 0 {
+      self.alternatives = try unsafe Reading.texts(c.pointee.n_alternatives, c.pointee.alternatives, "alternatives")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__run_plan__value__init(c)
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !value.isEmpty {
+      unsafe c.pointee.value = Writing.bytes(value)
+    }
+    unsafe c.pointee.source = .init(rawValue: .init(truncatingIfNeeded: source.rawValue))
+    if !alternatives.isEmpty {
+      unsafe c.pointee.n_alternatives = alternatives.count
+      unsafe c.pointee.alternatives = Writing.all(alternatives)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("value", value)
+    writer.field("source", source)
+    writer.field("alternatives", alternatives)
+    writer.endObject()
+  }
+}
+
 extension RunCommandRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__RunCommandRequest
   public static var typeName: String { "carillon.v1.RunCommandRequest" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__run_command_request()
   }
@@ -5839,7 +6312,7 @@ extension RunCommandRequest: @unsafe ProtobufCBacked {
 extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetExecutionChangesRequest
   public static var typeName: String { "carillon.v1.GetExecutionChangesRequest" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_changes_request()
   }
@@ -5878,7 +6351,7 @@ extension GetExecutionChangesRequest: @unsafe ProtobufCBacked {
 extension ExecutionChanges: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges
   public static var typeName: String { "carillon.v1.ExecutionChanges" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes()
   }
@@ -5938,7 +6411,7 @@ extension ExecutionChanges: @unsafe ProtobufCBacked {
 extension ExecutionChanges.Change: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ExecutionChanges__Change
   public static var typeName: String { "carillon.v1.ExecutionChanges.Change" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_changes__change()
   }

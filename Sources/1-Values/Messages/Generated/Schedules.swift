@@ -1090,7 +1090,7 @@ public struct DeleteCalendarRequest: WireMessage {
 extension Schedule: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__schedule()
   }
@@ -1382,7 +1382,7 @@ extension Schedule: @unsafe ProtobufCBacked {
 extension Interval: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__interval()
   }
@@ -1427,7 +1427,7 @@ extension Interval: @unsafe ProtobufCBacked {
 extension Pause: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause()
   }
@@ -1484,7 +1484,7 @@ extension Pause: @unsafe ProtobufCBacked {
 extension CreateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_schedule_request()
   }
@@ -1528,7 +1528,7 @@ extension CreateScheduleRequest: @unsafe ProtobufCBacked {
 extension GetScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_schedule_request()
   }
@@ -1567,7 +1567,7 @@ extension GetScheduleRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_request()
   }
@@ -1624,7 +1624,7 @@ extension ListSchedulesRequest: @unsafe ProtobufCBacked {
 extension ListSchedulesResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_response()
   }
@@ -1686,7 +1686,7 @@ extension ListSchedulesResponse: @unsafe ProtobufCBacked {
 extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_schedule_request()
   }
@@ -1738,7 +1738,7 @@ extension UpdateScheduleRequest: @unsafe ProtobufCBacked {
 extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_schedule_request()
   }
@@ -1783,7 +1783,7 @@ extension DeleteScheduleRequest: @unsafe ProtobufCBacked {
 extension PauseScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_schedule_request()
   }
@@ -1835,7 +1835,7 @@ extension PauseScheduleRequest: @unsafe ProtobufCBacked {
 extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_schedule_request()
   }
@@ -1874,7 +1874,7 @@ extension ResumeScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_request()
   }
@@ -1926,7 +1926,7 @@ extension TriggerScheduleRequest: @unsafe ProtobufCBacked {
 extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_response()
   }
@@ -1973,7 +1973,7 @@ extension TriggerScheduleResponse: @unsafe ProtobufCBacked {
 extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip_due_times_request()
   }
@@ -2026,7 +2026,7 @@ extension SkipDueTimesRequest: @unsafe ProtobufCBacked {
 extension ForecastRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_request()
   }
@@ -2080,7 +2080,7 @@ extension ForecastRequest: @unsafe ProtobufCBacked {
 extension ForecastResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response()
   }
@@ -2127,7 +2127,7 @@ extension ForecastResponse: @unsafe ProtobufCBacked {
 extension ForecastResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response__item()
   }
@@ -2197,7 +2197,7 @@ extension ForecastResponse.Item: @unsafe ProtobufCBacked {
 extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backfill_schedule_request()
   }
@@ -2264,7 +2264,7 @@ extension BackfillScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_request()
   }
@@ -2318,7 +2318,7 @@ extension PreviewScheduleRequest: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response()
   }
@@ -2376,7 +2376,7 @@ extension PreviewScheduleResponse: @unsafe ProtobufCBacked {
 extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response__item()
   }
@@ -2430,7 +2430,7 @@ extension PreviewScheduleResponse.Item: @unsafe ProtobufCBacked {
 extension Skip: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip()
   }
@@ -2502,7 +2502,7 @@ extension Skip: @unsafe ProtobufCBacked {
 extension ListSkipsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_request()
   }
@@ -2559,7 +2559,7 @@ extension ListSkipsRequest: @unsafe ProtobufCBacked {
 extension ListSkipsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_response()
   }
@@ -2606,7 +2606,7 @@ extension ListSkipsResponse: @unsafe ProtobufCBacked {
 extension Calendar: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2714,7 +2714,7 @@ extension Calendar: @unsafe ProtobufCBacked {
 extension CreateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2758,7 +2758,7 @@ extension CreateCalendarRequest: @unsafe ProtobufCBacked {
 extension GetCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2797,7 +2797,7 @@ extension GetCalendarRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2849,7 +2849,7 @@ extension ListCalendarsRequest: @unsafe ProtobufCBacked {
 extension ListCalendarsResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2896,7 +2896,7 @@ extension ListCalendarsResponse: @unsafe ProtobufCBacked {
 extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2948,7 +2948,7 @@ extension UpdateCalendarRequest: @unsafe ProtobufCBacked {
 extension DeleteCalendarRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

@@ -257,7 +257,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(476) }
+  public static var rules: MessageRules { MessageRules(480) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -471,7 +471,7 @@ extension Settings: @unsafe ProtobufCBacked {
 extension LogBucket: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__LogBucket
   public static var typeName: String { "carillon.v1.LogBucket" }
-  public static var rules: MessageRules { MessageRules(477) }
+  public static var rules: MessageRules { MessageRules(481) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_bucket()
   }
@@ -528,7 +528,7 @@ extension LogBucket: @unsafe ProtobufCBacked {
 extension GetSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(478) }
+  public static var rules: MessageRules { MessageRules(482) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -562,7 +562,7 @@ extension GetSettingsRequest: @unsafe ProtobufCBacked {
 extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(479) }
+  public static var rules: MessageRules { MessageRules(483) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -614,7 +614,7 @@ extension UpdateSettingsRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(480) }
+  public static var rules: MessageRules { MessageRules(484) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -656,7 +656,7 @@ extension ListSettingsHistoryRequest: @unsafe ProtobufCBacked {
 extension ListSettingsHistoryResponse: @unsafe ProtobufCBacked {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(481) }
+  public static var rules: MessageRules { MessageRules(485) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

@@ -161,6 +161,14 @@ public struct Warning: WireMessage {
     case memberMoved
     /// Executions of a deleted job wait for a handler that may leave with the job. The subject is the job.
     case workOrphaned
+    /// The job has runs in progress. The subjects are the first of them.
+    case runInProgress
+    /// Like RUN_IN_PROGRESS, but the new run would start beside a run that it should probably not overlap.
+    case runOverlaps
+    /// The job's last run failed, and the new run does not continue it. The subject is the run to requeue.
+    case failureOpen
+    /// The job has succeeded since the run that would be repeated. The subject is the later run.
+    case laterSuccess
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -223,6 +231,10 @@ public struct Warning: WireMessage {
       case 106: self = .stopUndone
       case 110: self = .memberMoved
       case 111: self = .workOrphaned
+      case 112: self = .runInProgress
+      case 113: self = .runOverlaps
+      case 114: self = .failureOpen
+      case 115: self = .laterSuccess
       default: self = .unrecognized(rawValue)
       }
     }
@@ -286,6 +298,10 @@ public struct Warning: WireMessage {
       case .stopUndone: 106
       case .memberMoved: 110
       case .workOrphaned: 111
+      case .runInProgress: 112
+      case .runOverlaps: 113
+      case .failureOpen: 114
+      case .laterSuccess: 115
       case .unrecognized(let value): value
       }
     }
@@ -349,11 +365,15 @@ public struct Warning: WireMessage {
       case .stopUndone: "STOP_UNDONE"
       case .memberMoved: "MEMBER_MOVED"
       case .workOrphaned: "WORK_ORPHANED"
+      case .runInProgress: "RUN_IN_PROGRESS"
+      case .runOverlaps: "RUN_OVERLAPS"
+      case .failureOpen: "FAILURE_OPEN"
+      case .laterSuccess: "LATER_SUCCESS"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess]
   }
 
   /// The kind of warning.
@@ -1360,8 +1380,13 @@ public struct JobHealth: WireMessage {
   public var subject: String = ""
   /// Whether the job is watched, so that the cluster cannot start, repeat or stop its runs.
   public var watched: Bool = false
+  /// The ID of the execution that is repeating the failed run now, if there is one.
+  public var rerun: String = ""
+  /// The `clusterctl` command that addresses the problem, which is the first one in `next_step`. It is
+  /// empty if the next step lies outside the cluster.
+  public var nextCommand: String = ""
 
-  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "", subject: String = "", watched: Bool = false) {
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: TimeSpan? = nil, usualDuration: TimeSpan? = nil, detail: String = "", step: String = "", cause: String = "", subject: String = "", watched: Bool = false, rerun: String = "", nextCommand: String = "") {
     self.state = state
     self.reason = reason
     self.message = message
@@ -1377,6 +1402,8 @@ public struct JobHealth: WireMessage {
     self.cause = cause
     self.subject = subject
     self.watched = watched
+    self.rerun = rerun
+    self.nextCommand = nextCommand
   }
 
   public init() {}
@@ -2722,6 +2749,8 @@ extension JobHealth: @unsafe ProtobufCBacked {
     if unsafe c.pointee.cause.len > 0 { self.cause = try unsafe Reading.text(c.pointee.cause, "cause") }
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     self.watched = unsafe c.pointee.watched != 0
+    if unsafe c.pointee.rerun.len > 0 { self.rerun = try unsafe Reading.text(c.pointee.rerun, "rerun") }
+    if unsafe c.pointee.next_command.len > 0 { self.nextCommand = try unsafe Reading.text(c.pointee.next_command, "next_command") }
   }
 
   @inline(never)
@@ -2764,6 +2793,12 @@ extension JobHealth: @unsafe ProtobufCBacked {
       unsafe c.pointee.subject = Writing.bytes(subject)
     }
     unsafe c.pointee.watched = watched ? 1 : 0
+    if !rerun.isEmpty {
+      unsafe c.pointee.rerun = Writing.bytes(rerun)
+    }
+    if !nextCommand.isEmpty {
+      unsafe c.pointee.next_command = Writing.bytes(nextCommand)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2783,6 +2818,8 @@ extension JobHealth: @unsafe ProtobufCBacked {
     writer.field("cause", cause)
     writer.field("subject", subject)
     writer.field("watched", watched)
+    writer.field("rerun", rerun)
+    writer.field("nextCommand", nextCommand)
     writer.endObject()
   }
 }

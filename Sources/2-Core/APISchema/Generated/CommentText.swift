@@ -858,6 +858,7 @@ extension Comments {
     carillon.v1.Execution.creator The principal that requested the execution.
     carillon.v1.Execution.dead_letter Whether the execution has failed permanently and has been neither requeued nor discarded.
     carillon.v1.Execution.dedup_key The deduplication key.
+    carillon.v1.Execution.dismissed Whether the execution was a dead letter, and has been discarded instead of requeued.
     carillon.v1.Execution.disposition What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only if the rule took effect.
     carillon.v1.Execution.due The scheduled run that the execution belongs to, if it comes from a schedule. If such a run only led to the execution, through events or follow-ups, `schedule` is empty.
     carillon.v1.Execution.due_time When the execution was first eligible to start.
@@ -960,6 +961,7 @@ extension Comments {
     carillon.v1.ExecutionService.RefuseExecution Rejects an execution that is waiting for approval. The execution ends as CANCELLED, with the reason REFUSED.
     carillon.v1.ExecutionService.RequeueExecutions Runs ended executions again, as new executions. With a filter, the work is done by an operation.
     carillon.v1.ExecutionService.RunCommand Runs a one-off command without a job of its own. It requires the right to create command jobs.
+    carillon.v1.ExecutionService.SearchLogs Searches the logs of one run, or of a job's recent runs, for a text. A call reads a limited amount, and its response says where it stopped.
     carillon.v1.Extend A request to postpone the deadline of a running attempt.
     carillon.v1.Extend.by The time from now until the new deadline, at most 24 hours. A deadline that is already later does not change.
     carillon.v1.Extend.execution The ID of the execution.
@@ -1379,8 +1381,10 @@ extension Comments {
     carillon.v1.JobHealth.host The host of that execution, if it is known.
     carillon.v1.JobHealth.limit The time limit that was exceeded.
     carillon.v1.JobHealth.message A human-readable description of the problem. It is empty for a healthy job.
+    carillon.v1.JobHealth.next_command The `clusterctl` command that addresses the problem, which is the first one in `next_step`. It is empty if the next step lies outside the cluster.
     carillon.v1.JobHealth.next_step A human-readable suggestion for fixing the problem.
     carillon.v1.JobHealth.reason The reason why the job is unhealthy.
+    carillon.v1.JobHealth.rerun The ID of the execution that is repeating the failed run now, if there is one.
     carillon.v1.JobHealth.since_time When the problem began: the first failure, the start of the run or wait, or the start of the period without a success.
     carillon.v1.JobHealth.state The job's overall health.
     carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
@@ -2101,7 +2105,9 @@ extension Comments {
     carillon.v1.PreviewDrainResponse.runs The first 20 scheduled or waiting runs that no other host can serve, if the maintenance began now.
     carillon.v1.PreviewDrainResponse.search_end_time The end of the search, which covers a week beyond the duration, or 1,000 scheduled runs.
     carillon.v1.PreviewRunRequest.command The request to run a one-off command.
-    carillon.v1.PreviewRunRequest.request The request to run a job. Set either this field or `command`.
+    carillon.v1.PreviewRunRequest.request The request to run a job. Set either this field or `command`. With `schedule` or `requeue`, it is optional, and only its payload is used, in place of the stored one.
+    carillon.v1.PreviewRunRequest.requeue The ID of the ended execution whose requeue is previewed. The plan then has no parts, because a dry run of RequeueExecutions lists them.
+    carillon.v1.PreviewRunRequest.schedule The schedule whose run is previewed, given by ID, by `job/name`, or by name alone if that is unique.
     carillon.v1.PreviewScheduleRequest.after_time The time after which the preview starts. The default is now.
     carillon.v1.PreviewScheduleRequest.count The number of scheduled times to return, at most 1,000. The default is 10.
     carillon.v1.PreviewScheduleRequest.definition A schedule to preview without storing it.
@@ -2409,11 +2415,18 @@ extension Comments {
     carillon.v1.RunPlan.Part.runs_on_failure Whether the part is a step that runs only after a failure.
     carillon.v1.RunPlan.Part.target On how many hosts the part runs. It is absent for an ordinary run on one host.
     carillon.v1.RunPlan.Part.user The user that the part runs as. It is empty for the worker's own user.
+    carillon.v1.RunPlan.Value A value that the run receives.
+    carillon.v1.RunPlan.Value.alternatives The values that the job's other schedules or its default give instead, such as `nightly: dry`.
+    carillon.v1.RunPlan.Value.name The name of the parameter, or of a top-level field of the payload.
+    carillon.v1.RunPlan.Value.source Where the value comes from.
+    carillon.v1.RunPlan.Value.value The beginning of the value, as text. Passwords are masked.
     carillon.v1.RunPlan.fingerprint A hash of the plan, which you can pass to ApproveExecution.
     carillon.v1.RunPlan.fixed Whether the run is fixed, so that edits, deploys and deletions no longer affect it.
     carillon.v1.RunPlan.overrides The settings that the request overrides: `before` is the job's value and `after` is the request's.
     carillon.v1.RunPlan.parts The run itself, followed by its steps and children, depth first.
     carillon.v1.RunPlan.truncated Whether parts were omitted because there are too many.
+    carillon.v1.RunPlan.values The first 100 values that the run receives. Only PreviewRun sets this field.
+    carillon.v1.RunPlan.warning_details The entries of `warnings` with their codes, in the same order. Only PreviewRun sets this field.
     carillon.v1.RunPlan.warnings Human-readable warnings about the request.
     carillon.v1.SaveSnapshotRequest.offset The offset in the backup file at which to resume.
     carillon.v1.SaveSnapshotRequest.rate The maximum transfer rate in bytes per second. 0 means no limit.
@@ -2512,6 +2525,25 @@ extension Comments {
     carillon.v1.ScheduleService.TriggerSchedule Runs a schedule's job now, even during a pause. The scheduled times do not change.
     carillon.v1.ScheduleService.UpdateCalendar Updates a calendar. The change applies immediately to the schedules that use it.
     carillon.v1.ScheduleService.UpdateSchedule Updates a schedule. A schedule cannot be renamed or moved to another job.
+    carillon.v1.SearchLogsRequest The request for SearchLogs.
+    carillon.v1.SearchLogsRequest.execution The ID of an execution. The search covers all its attempts, steps, hosts and children. Set either this field or `job`.
+    carillon.v1.SearchLogsRequest.job The name or ID of a job. The search covers its stored runs, newest first.
+    carillon.v1.SearchLogsRequest.match_case If true, upper and lower case differ.
+    carillon.v1.SearchLogsRequest.page_size The maximum number of matches in the page, at most 1,000. The default is 50.
+    carillon.v1.SearchLogsRequest.page_token The `next_page_token` of the previous page. Leave it empty for the first page.
+    carillon.v1.SearchLogsRequest.text The text to find within a line, at most 1,024 bytes. It is not a pattern. Required.
+    carillon.v1.SearchLogsResponse The response of SearchLogs.
+    carillon.v1.SearchLogsResponse.Match A line that contains the text.
+    carillon.v1.SearchLogsResponse.Match.line The line. Its `execution` is always set.
+    carillon.v1.SearchLogsResponse.Match.run The ID of the run whose log has the line.
+    carillon.v1.SearchLogsResponse.last_run The ID of the run at which the call stopped. Older runs have not been searched.
+    carillon.v1.SearchLogsResponse.last_run_time When that run was created.
+    carillon.v1.SearchLogsResponse.limit Why the call ended early. It is not set if everything has been searched.
+    carillon.v1.SearchLogsResponse.matches The matches, by run from the newest to the oldest, and within a run in the order of its log.
+    carillon.v1.SearchLogsResponse.next_page_token The token that continues the search. It is empty if everything has been searched.
+    carillon.v1.SearchLogsResponse.searched_bytes The number of bytes of log text that this call searched.
+    carillon.v1.SearchLogsResponse.searched_runs The number of runs that this call searched to their end.
+    carillon.v1.SearchLogsResponse.warnings Human-readable warnings about logs that could not be searched, or only in part.
     carillon.v1.Secret A named, encrypted value for jobs, hooks or notifications. This message never contains the value in a response.
     carillon.v1.Secret.admin_only If true, the secret is kept from operators. Only admins may change its `modules` and their jobs. The value goes only to workers whose role is limited to those modules. This requires `modules`.
     carillon.v1.Secret.create_time Output only. When the secret was created.

@@ -110,6 +110,10 @@ class Warning(_Message):
     STOP_UNDONE: _b.int
     MEMBER_MOVED: _b.int
     WORK_ORPHANED: _b.int
+    RUN_IN_PROGRESS: _b.int
+    RUN_OVERLAPS: _b.int
+    FAILURE_OPEN: _b.int
+    LATER_SUCCESS: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -411,6 +415,8 @@ class JobHealth(_Message):
     cause: _b.str
     subject: _b.str
     watched: _b.bool
+    rerun: _b.str
+    next_command: _b.str
     def __init__(_self, *,
         state: _b.int | _b.str | None = ...,
         reason: _b.int | _b.str | None = ...,
@@ -427,6 +433,8 @@ class JobHealth(_Message):
         cause: _b.str | None = ...,
         subject: _b.str | None = ...,
         watched: _b.bool | None = ...,
+        rerun: _b.str | None = ...,
+        next_command: _b.str | None = ...,
     ) -> None: ...
 class LogPolicy(_Message):
     Overflow: _Enum
@@ -1361,6 +1369,7 @@ class Execution(_Message):
     report_error: _b.str
     parameters: _t.MutableMapping[_b.str, _b.str]
     watched: _b.bool
+    dismissed: _b.bool
     def __init__(_self, *,
         id: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -1440,6 +1449,7 @@ class Execution(_Message):
         report_error: _b.str | None = ...,
         parameters: _t.Mapping[_b.str, _b.str] | None = ...,
         watched: _b.bool | None = ...,
+        dismissed: _b.bool | None = ...,
     ) -> None: ...
 class OmittedHosts(_Message):
     Reason: _Enum
@@ -1965,6 +1975,52 @@ class ListLogsResponse(_Message):
         open: _b.bool | None = ...,
         follow_position: _b.str | None = ...,
     ) -> None: ...
+class SearchLogsRequest(_Message):
+    text: _b.str
+    execution: _b.str
+    job: _b.str
+    match_case: _b.bool
+    page_size: _b.int
+    page_token: _b.str
+    def __init__(_self, *,
+        text: _b.str | None = ...,
+        execution: _b.str | None = ...,
+        job: _b.str | None = ...,
+        match_case: _b.bool | None = ...,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+    ) -> None: ...
+class SearchLogsResponse(_Message):
+    Limit: _Enum
+    LIMIT_UNSPECIFIED: _b.int
+    MATCHES: _b.int
+    BYTES: _b.int
+    TIME: _b.int
+    class Match(_Message):
+        run: _b.str
+        line: _api.LogLine
+        def __init__(_self, *,
+            run: _b.str | None = ...,
+            line: _api.LogLine | _b.dict[_b.str, _t.Any] | None = ...,
+        ) -> None: ...
+    matches: _containers.RepeatedCompositeFieldContainer[_api.SearchLogsResponse.Match]
+    next_page_token: _b.str
+    limit: _b.int
+    last_run: _b.str
+    last_run_time: _timestamp.Timestamp
+    searched_runs: _b.int
+    searched_bytes: _b.int
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        matches: _t.Iterable[_api.SearchLogsResponse.Match | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+        limit: _b.int | _b.str | None = ...,
+        last_run: _b.str | None = ...,
+        last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        searched_runs: _b.int | None = ...,
+        searched_bytes: _b.int | None = ...,
+        warnings: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
 class FollowExecutionRequest(_Message):
     execution: _b.str
     position: _b.str
@@ -2107,9 +2163,13 @@ class GetRunPlanRequest(_Message):
 class PreviewRunRequest(_Message):
     request: _api.EnqueueRequest
     command: _api.RunCommandRequest
+    schedule: _b.str
+    requeue: _b.str
     def __init__(_self, *,
         request: _api.EnqueueRequest | _b.dict[_b.str, _t.Any] | None = ...,
         command: _api.RunCommandRequest | _b.dict[_b.str, _t.Any] | None = ...,
+        schedule: _b.str | None = ...,
+        requeue: _b.str | None = ...,
     ) -> None: ...
 class RunPlan(_Message):
     class Host(_Message):
@@ -2168,12 +2228,31 @@ class RunPlan(_Message):
             condition: _b.str | None = ...,
             omitted_hosts: _t.Iterable[_api.OmittedHosts | _b.dict[_b.str, _t.Any]] | None = ...,
         ) -> None: ...
+    class Value(_Message):
+        Source: _Enum
+        SOURCE_UNSPECIFIED: _b.int
+        REQUEST: _b.int
+        SCHEDULE: _b.int
+        EARLIER_RUN: _b.int
+        JOB_DEFAULT: _b.int
+        name: _b.str
+        value: _b.str
+        source: _b.int
+        alternatives: _containers.RepeatedScalarFieldContainer[_b.str]
+        def __init__(_self, *,
+            name: _b.str | None = ...,
+            value: _b.str | None = ...,
+            source: _b.int | _b.str | None = ...,
+            alternatives: _t.Iterable[_b.str] | None = ...,
+        ) -> None: ...
     parts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Part]
     truncated: _b.bool
     overrides: _containers.RepeatedCompositeFieldContainer[_api.FieldChange]
     fingerprint: _b.str
     fixed: _b.bool
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    warning_details: _containers.RepeatedCompositeFieldContainer[_api.Warning]
+    values: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Value]
     def __init__(_self, *,
         parts: _t.Iterable[_api.RunPlan.Part | _b.dict[_b.str, _t.Any]] | None = ...,
         truncated: _b.bool | None = ...,
@@ -2181,6 +2260,8 @@ class RunPlan(_Message):
         fingerprint: _b.str | None = ...,
         fixed: _b.bool | None = ...,
         warnings: _t.Iterable[_b.str] | None = ...,
+        warning_details: _t.Iterable[_api.Warning | _b.dict[_b.str, _t.Any]] | None = ...,
+        values: _t.Iterable[_api.RunPlan.Value | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 class RunCommandRequest(_Message):
     command: _b.str
@@ -7221,6 +7302,7 @@ class ExecutionService:
     DiscardExecutions: _Method[DiscardExecutionsRequest, Operation]
     CancelExecutions: _Method[CancelExecutionsRequest, Operation]
     ListLogs: _Method[ListLogsRequest, ListLogsResponse]
+    SearchLogs: _Method[SearchLogsRequest, SearchLogsResponse]
     ListOutcomes: _Method[ListOutcomesRequest, ListOutcomesResponse]
     GetFlow: _Method[GetFlowRequest, GetFlowResponse]
     ApproveExecution: _Method[ApproveExecutionRequest, Execution]

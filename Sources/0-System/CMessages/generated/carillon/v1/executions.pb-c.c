@@ -199,6 +199,24 @@ void   carillon__v1__list_logs_response__init
   static const Carillon__V1__ListLogsResponse init_value = CARILLON__V1__LIST_LOGS_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__search_logs_request__init
+                     (Carillon__V1__SearchLogsRequest         *message)
+{
+  static const Carillon__V1__SearchLogsRequest init_value = CARILLON__V1__SEARCH_LOGS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__search_logs_response__match__init
+                     (Carillon__V1__SearchLogsResponse__Match         *message)
+{
+  static const Carillon__V1__SearchLogsResponse__Match init_value = CARILLON__V1__SEARCH_LOGS_RESPONSE__MATCH__INIT;
+  *message = init_value;
+}
+void   carillon__v1__search_logs_response__init
+                     (Carillon__V1__SearchLogsResponse         *message)
+{
+  static const Carillon__V1__SearchLogsResponse init_value = CARILLON__V1__SEARCH_LOGS_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__follow_execution_request__init
                      (Carillon__V1__FollowExecutionRequest         *message)
 {
@@ -287,6 +305,12 @@ void   carillon__v1__run_plan__part__init
                      (Carillon__V1__RunPlan__Part         *message)
 {
   static const Carillon__V1__RunPlan__Part init_value = CARILLON__V1__RUN_PLAN__PART__INIT;
+  *message = init_value;
+}
+void   carillon__v1__run_plan__value__init
+                     (Carillon__V1__RunPlan__Value         *message)
+{
+  static const Carillon__V1__RunPlan__Value init_value = CARILLON__V1__RUN_PLAN__VALUE__INIT;
   *message = init_value;
 }
 void   carillon__v1__run_plan__init
@@ -555,7 +579,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[81] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[82] =
 {
   {
     "id",
@@ -1529,6 +1553,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "dismissed",
+    147,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, dismissed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1550,6 +1586,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   18,   /* field[18] = creator */
   27,   /* field[27] = dead_letter */
   28,   /* field[28] = dedup_key */
+  81,   /* field[81] = dismissed */
   66,   /* field[66] = disposition */
   35,   /* field[35] = due */
   20,   /* field[20] = due_time */
@@ -1623,7 +1660,7 @@ static const ProtobufCIntRange carillon__v1__execution__number_ranges[8 + 1] =
   { 100, 74 },
   { 140, 79 },
   { 146, 80 },
-  { 0, 81 }
+  { 0, 82 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1633,7 +1670,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  81,
+  82,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   8,  carillon__v1__execution__number_ranges,
@@ -5189,6 +5226,321 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__list_logs_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
+static const ProtobufCFieldDescriptor carillon__v1__search_logs_request__field_descriptors[6] =
+{
+  {
+    "text",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, text),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "match_case",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, match_case),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_size",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__search_logs_request__field_indices_by_name[] = {
+  1,   /* field[1] = execution */
+  2,   /* field[2] = job */
+  3,   /* field[3] = match_case */
+  4,   /* field[4] = page_size */
+  5,   /* field[5] = page_token */
+  0,   /* field[0] = text */
+};
+static const ProtobufCIntRange carillon__v1__search_logs_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__search_logs_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SearchLogsRequest",
+  "SearchLogsRequest",
+  "Carillon__V1__SearchLogsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__SearchLogsRequest),
+  6,
+  carillon__v1__search_logs_request__field_descriptors,
+  carillon__v1__search_logs_request__field_indices_by_name,
+  1,  carillon__v1__search_logs_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__search_logs_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__search_logs_response__match__field_descriptors[2] =
+{
+  {
+    "run",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse__Match, run),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "line",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse__Match, line),
+    &carillon__v1__log_line__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__search_logs_response__match__field_indices_by_name[] = {
+  1,   /* field[1] = line */
+  0,   /* field[0] = run */
+};
+static const ProtobufCIntRange carillon__v1__search_logs_response__match__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__search_logs_response__match__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SearchLogsResponse.Match",
+  "Match",
+  "Carillon__V1__SearchLogsResponse__Match",
+  "carillon.v1",
+  sizeof(Carillon__V1__SearchLogsResponse__Match),
+  2,
+  carillon__v1__search_logs_response__match__field_descriptors,
+  carillon__v1__search_logs_response__match__field_indices_by_name,
+  1,  carillon__v1__search_logs_response__match__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__search_logs_response__match__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__search_logs_response__limit__enum_values_by_number[4] =
+{
+  { "LIMIT_UNSPECIFIED", "CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__LIMIT_UNSPECIFIED", 0 },
+  { "MATCHES", "CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__MATCHES", 1 },
+  { "BYTES", "CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__BYTES", 2 },
+  { "TIME", "CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__TIME", 3 },
+};
+static const ProtobufCIntRange carillon__v1__search_logs_response__limit__value_ranges[] = {
+{0, 0},{0, 4}
+};
+static const ProtobufCEnumValueIndex carillon__v1__search_logs_response__limit__enum_values_by_name[4] =
+{
+  { "BYTES", 2 },
+  { "LIMIT_UNSPECIFIED", 0 },
+  { "MATCHES", 1 },
+  { "TIME", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__search_logs_response__limit__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.SearchLogsResponse.Limit",
+  "Limit",
+  "Carillon__V1__SearchLogsResponse__Limit",
+  "carillon.v1",
+  4,
+  carillon__v1__search_logs_response__limit__enum_values_by_number,
+  4,
+  carillon__v1__search_logs_response__limit__enum_values_by_name,
+  1,
+  carillon__v1__search_logs_response__limit__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__search_logs_response__field_descriptors[8] =
+{
+  {
+    "matches",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__SearchLogsResponse, n_matches),
+    offsetof(Carillon__V1__SearchLogsResponse, matches),
+    &carillon__v1__search_logs_response__match__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "limit",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, limit),
+    &carillon__v1__search_logs_response__limit__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_run",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, last_run),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_run_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, last_run_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "searched_runs",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, searched_runs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "searched_bytes",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SearchLogsResponse, searched_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__SearchLogsResponse, n_warnings),
+    offsetof(Carillon__V1__SearchLogsResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__search_logs_response__field_indices_by_name[] = {
+  3,   /* field[3] = last_run */
+  4,   /* field[4] = last_run_time */
+  2,   /* field[2] = limit */
+  0,   /* field[0] = matches */
+  1,   /* field[1] = next_page_token */
+  6,   /* field[6] = searched_bytes */
+  5,   /* field[5] = searched_runs */
+  7,   /* field[7] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__search_logs_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor carillon__v1__search_logs_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SearchLogsResponse",
+  "SearchLogsResponse",
+  "Carillon__V1__SearchLogsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__SearchLogsResponse),
+  8,
+  carillon__v1__search_logs_response__field_descriptors,
+  carillon__v1__search_logs_response__field_indices_by_name,
+  1,  carillon__v1__search_logs_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__search_logs_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor carillon__v1__follow_execution_request__field_descriptors[5] =
 {
   {
@@ -6205,7 +6557,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_run_plan_request__descriptor 
   (ProtobufCMessageInit) carillon__v1__get_run_plan_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__preview_run_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__preview_run_request__field_descriptors[4] =
 {
   {
     "request",
@@ -6231,15 +6583,41 @@ static const ProtobufCFieldDescriptor carillon__v1__preview_run_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "schedule",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewRunRequest, schedule),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "requeue",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PreviewRunRequest, requeue),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__preview_run_request__field_indices_by_name[] = {
   1,   /* field[1] = command */
   0,   /* field[0] = request */
+  3,   /* field[3] = requeue */
+  2,   /* field[2] = schedule */
 };
 static const ProtobufCIntRange carillon__v1__preview_run_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__preview_run_request__descriptor =
 {
@@ -6249,7 +6627,7 @@ const ProtobufCMessageDescriptor carillon__v1__preview_run_request__descriptor =
   "Carillon__V1__PreviewRunRequest",
   "carillon.v1",
   sizeof(Carillon__V1__PreviewRunRequest),
-  2,
+  4,
   carillon__v1__preview_run_request__field_descriptors,
   carillon__v1__preview_run_request__field_indices_by_name,
   1,  carillon__v1__preview_run_request__number_ranges,
@@ -6632,7 +7010,118 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor =
   (ProtobufCMessageInit) carillon__v1__run_plan__part__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_plan__field_descriptors[6] =
+static const ProtobufCEnumValue carillon__v1__run_plan__value__source__enum_values_by_number[5] =
+{
+  { "SOURCE_UNSPECIFIED", "CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SOURCE_UNSPECIFIED", 0 },
+  { "REQUEST", "CARILLON__V1__RUN_PLAN__VALUE__SOURCE__REQUEST", 1 },
+  { "SCHEDULE", "CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SCHEDULE", 2 },
+  { "EARLIER_RUN", "CARILLON__V1__RUN_PLAN__VALUE__SOURCE__EARLIER_RUN", 3 },
+  { "JOB_DEFAULT", "CARILLON__V1__RUN_PLAN__VALUE__SOURCE__JOB_DEFAULT", 4 },
+};
+static const ProtobufCIntRange carillon__v1__run_plan__value__source__value_ranges[] = {
+{0, 0},{0, 5}
+};
+static const ProtobufCEnumValueIndex carillon__v1__run_plan__value__source__enum_values_by_name[5] =
+{
+  { "EARLIER_RUN", 3 },
+  { "JOB_DEFAULT", 4 },
+  { "REQUEST", 1 },
+  { "SCHEDULE", 2 },
+  { "SOURCE_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__run_plan__value__source__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunPlan.Value.Source",
+  "Source",
+  "Carillon__V1__RunPlan__Value__Source",
+  "carillon.v1",
+  5,
+  carillon__v1__run_plan__value__source__enum_values_by_number,
+  5,
+  carillon__v1__run_plan__value__source__enum_values_by_name,
+  1,
+  carillon__v1__run_plan__value__source__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__value__field_descriptors[4] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Value, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Value, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "source",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RunPlan__Value, source),
+    &carillon__v1__run_plan__value__source__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "alternatives",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RunPlan__Value, n_alternatives),
+    offsetof(Carillon__V1__RunPlan__Value, alternatives),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__run_plan__value__field_indices_by_name[] = {
+  3,   /* field[3] = alternatives */
+  0,   /* field[0] = name */
+  2,   /* field[2] = source */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__run_plan__value__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__run_plan__value__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RunPlan.Value",
+  "Value",
+  "Carillon__V1__RunPlan__Value",
+  "carillon.v1",
+  sizeof(Carillon__V1__RunPlan__Value),
+  4,
+  carillon__v1__run_plan__value__field_descriptors,
+  carillon__v1__run_plan__value__field_indices_by_name,
+  1,  carillon__v1__run_plan__value__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__run_plan__value__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__field_descriptors[8] =
 {
   {
     "parts",
@@ -6706,6 +7195,30 @@ static const ProtobufCFieldDescriptor carillon__v1__run_plan__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warning_details",
+    7,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan, n_warning_details),
+    offsetof(Carillon__V1__RunPlan, warning_details),
+    &carillon__v1__warning__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "values",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__RunPlan, n_values),
+    offsetof(Carillon__V1__RunPlan, values),
+    &carillon__v1__run_plan__value__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__run_plan__field_indices_by_name[] = {
   3,   /* field[3] = fingerprint */
@@ -6713,12 +7226,14 @@ static const unsigned carillon__v1__run_plan__field_indices_by_name[] = {
   2,   /* field[2] = overrides */
   0,   /* field[0] = parts */
   1,   /* field[1] = truncated */
+  7,   /* field[7] = values */
+  6,   /* field[6] = warning_details */
   5,   /* field[5] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__run_plan__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_plan__descriptor =
 {
@@ -6728,7 +7243,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__descriptor =
   "Carillon__V1__RunPlan",
   "carillon.v1",
   sizeof(Carillon__V1__RunPlan),
-  6,
+  8,
   carillon__v1__run_plan__field_descriptors,
   carillon__v1__run_plan__field_indices_by_name,
   1,  carillon__v1__run_plan__number_ranges,

@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[57] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[61] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -342,11 +342,15 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "STOP_UNDONE", "CARILLON__V1__WARNING__CODE__STOP_UNDONE", 106 },
   { "MEMBER_MOVED", "CARILLON__V1__WARNING__CODE__MEMBER_MOVED", 110 },
   { "WORK_ORPHANED", "CARILLON__V1__WARNING__CODE__WORK_ORPHANED", 111 },
+  { "RUN_IN_PROGRESS", "CARILLON__V1__WARNING__CODE__RUN_IN_PROGRESS", 112 },
+  { "RUN_OVERLAPS", "CARILLON__V1__WARNING__CODE__RUN_OVERLAPS", 113 },
+  { "FAILURE_OPEN", "CARILLON__V1__WARNING__CODE__FAILURE_OPEN", 114 },
+  { "LATER_SUCCESS", "CARILLON__V1__WARNING__CODE__LATER_SUCCESS", 115 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 57}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 61}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[57] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[61] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -357,6 +361,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "CODE_UNSPECIFIED", 0 },
   { "EDITION_REMOVED", 49 },
   { "ENABLED_BY_OMISSION", 15 },
+  { "FAILURE_OPEN", 59 },
   { "FIELD_WITHOUT_EFFECT", 1 },
   { "HANDLER_INVALID", 6 },
   { "HANDLER_NOT_CALLED", 7 },
@@ -367,6 +372,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "HOSTS_OMITTED", 50 },
   { "IDEMPOTENCY_KEYS_HIGH", 40 },
   { "JOB_DELETED", 13 },
+  { "LATER_SUCCESS", 60 },
   { "MEMBER_IMPAIRED", 44 },
   { "MEMBER_MOVED", 55 },
   { "MEMBER_NOT_REPORTING", 23 },
@@ -386,6 +392,8 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "PLAINTEXT_ALLOWED", 31 },
   { "REBOOT_NOT_EXPECTED", 52 },
   { "RISKY_DEFAULT", 48 },
+  { "RUN_IN_PROGRESS", 57 },
+  { "RUN_OVERLAPS", 58 },
   { "SCHEDULES_NOT_RESTORED", 46 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
   { "SECRET_KEY_UNAVAILABLE", 32 },
@@ -413,9 +421,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  57,
+  61,
   carillon__v1__warning__code__enum_values_by_number,
-  57,
+  61,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,
@@ -2280,7 +2288,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
   carillon__v1__job_health__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[17] =
 {
   {
     "state",
@@ -2462,6 +2470,30 @@ static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "rerun",
+    27,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, rerun),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_command",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, next_command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   12,   /* field[12] = cause */
@@ -2471,8 +2503,10 @@ static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
   6,   /* field[6] = host */
   8,   /* field[8] = limit */
   2,   /* field[2] = message */
+  16,   /* field[16] = next_command */
   3,   /* field[3] = next_step */
   1,   /* field[1] = reason */
+  15,   /* field[15] = rerun */
   4,   /* field[4] = since_time */
   0,   /* field[0] = state */
   11,   /* field[11] = step */
@@ -2485,7 +2519,7 @@ static const ProtobufCIntRange carillon__v1__job_health__number_ranges[3 + 1] =
   { 1, 0 },
   { 20, 13 },
   { 26, 14 },
-  { 0, 15 }
+  { 0, 17 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
 {
@@ -2495,7 +2529,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
   "Carillon__V1__JobHealth",
   "carillon.v1",
   sizeof(Carillon__V1__JobHealth),
-  15,
+  17,
   carillon__v1__job_health__field_descriptors,
   carillon__v1__job_health__field_indices_by_name,
   3,  carillon__v1__job_health__number_ranges,

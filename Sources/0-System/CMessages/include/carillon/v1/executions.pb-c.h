@@ -53,6 +53,9 @@ typedef struct Carillon__V1__CancelExecutionsRequest Carillon__V1__CancelExecuti
 typedef struct Carillon__V1__LogLine Carillon__V1__LogLine;
 typedef struct Carillon__V1__ListLogsRequest Carillon__V1__ListLogsRequest;
 typedef struct Carillon__V1__ListLogsResponse Carillon__V1__ListLogsResponse;
+typedef struct Carillon__V1__SearchLogsRequest Carillon__V1__SearchLogsRequest;
+typedef struct Carillon__V1__SearchLogsResponse Carillon__V1__SearchLogsResponse;
+typedef struct Carillon__V1__SearchLogsResponse__Match Carillon__V1__SearchLogsResponse__Match;
 typedef struct Carillon__V1__FollowExecutionRequest Carillon__V1__FollowExecutionRequest;
 typedef struct Carillon__V1__FollowExecutionResponse Carillon__V1__FollowExecutionResponse;
 typedef struct Carillon__V1__ListOutcomesRequest Carillon__V1__ListOutcomesRequest;
@@ -69,6 +72,7 @@ typedef struct Carillon__V1__PreviewRunRequest Carillon__V1__PreviewRunRequest;
 typedef struct Carillon__V1__RunPlan Carillon__V1__RunPlan;
 typedef struct Carillon__V1__RunPlan__Host Carillon__V1__RunPlan__Host;
 typedef struct Carillon__V1__RunPlan__Part Carillon__V1__RunPlan__Part;
+typedef struct Carillon__V1__RunPlan__Value Carillon__V1__RunPlan__Value;
 typedef struct Carillon__V1__RunCommandRequest Carillon__V1__RunCommandRequest;
 typedef struct Carillon__V1__RunCommandRequest__EnvironmentEntry Carillon__V1__RunCommandRequest__EnvironmentEntry;
 typedef struct Carillon__V1__RunCommandRequest__LabelsEntry Carillon__V1__RunCommandRequest__LabelsEntry;
@@ -211,6 +215,21 @@ typedef enum _Carillon__V1__LogLine__Stream {
   CARILLON__V1__LOG_LINE__STREAM__SYSTEM = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__LOG_LINE__STREAM)
 } Carillon__V1__LogLine__Stream;
+typedef enum _Carillon__V1__SearchLogsResponse__Limit {
+  CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__LIMIT_UNSPECIFIED = 0,
+  CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__MATCHES = 1,
+  CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__BYTES = 2,
+  CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__TIME = 3
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT)
+} Carillon__V1__SearchLogsResponse__Limit;
+typedef enum _Carillon__V1__RunPlan__Value__Source {
+  CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SOURCE_UNSPECIFIED = 0,
+  CARILLON__V1__RUN_PLAN__VALUE__SOURCE__REQUEST = 1,
+  CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SCHEDULE = 2,
+  CARILLON__V1__RUN_PLAN__VALUE__SOURCE__EARLIER_RUN = 3,
+  CARILLON__V1__RUN_PLAN__VALUE__SOURCE__JOB_DEFAULT = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__RUN_PLAN__VALUE__SOURCE)
+} Carillon__V1__RunPlan__Value__Source;
 typedef enum _Carillon__V1__ExecutionChanges__Change__Kind {
   CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__KIND_UNSPECIFIED = 0,
   CARILLON__V1__EXECUTION_CHANGES__CHANGE__KIND__DEFINITION = 1,
@@ -337,10 +356,11 @@ struct  Carillon__V1__Execution
   size_t n_parameters;
   Carillon__V1__Execution__ParametersEntry **parameters;
   protobuf_c_boolean watched;
+  protobuf_c_boolean dismissed;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0 }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, 0 }
 
 
 struct  Carillon__V1__OmittedHosts
@@ -826,6 +846,51 @@ struct  Carillon__V1__ListLogsResponse
     , 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL} }
 
 
+struct  Carillon__V1__SearchLogsRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData text;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData job;
+  protobuf_c_boolean match_case;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+};
+#define CARILLON__V1__SEARCH_LOGS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__search_logs_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, {0,NULL} }
+
+
+struct  Carillon__V1__SearchLogsResponse__Match
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData run;
+  Carillon__V1__LogLine *line;
+};
+#define CARILLON__V1__SEARCH_LOGS_RESPONSE__MATCH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__search_logs_response__match__descriptor) \
+    , {0,NULL}, NULL }
+
+
+struct  Carillon__V1__SearchLogsResponse
+{
+  ProtobufCMessage base;
+  size_t n_matches;
+  Carillon__V1__SearchLogsResponse__Match **matches;
+  ProtobufCBinaryData next_page_token;
+  Carillon__V1__SearchLogsResponse__Limit limit;
+  ProtobufCBinaryData last_run;
+  Google__Protobuf__Timestamp *last_run_time;
+  uint32_t searched_runs;
+  uint64_t searched_bytes;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__SEARCH_LOGS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__search_logs_response__descriptor) \
+    , 0,NULL, {0,NULL}, CARILLON__V1__SEARCH_LOGS_RESPONSE__LIMIT__LIMIT_UNSPECIFIED, {0,NULL}, NULL, 0, 0, 0,NULL }
+
+
 struct  Carillon__V1__FollowExecutionRequest
 {
   ProtobufCMessage base;
@@ -1010,10 +1075,12 @@ struct  Carillon__V1__PreviewRunRequest
   ProtobufCMessage base;
   Carillon__V1__EnqueueRequest *request;
   Carillon__V1__RunCommandRequest *command;
+  ProtobufCBinaryData schedule;
+  ProtobufCBinaryData requeue;
 };
 #define CARILLON__V1__PREVIEW_RUN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__preview_run_request__descriptor) \
-    , NULL, NULL }
+    , NULL, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__RunPlan__Host
@@ -1063,6 +1130,20 @@ struct  Carillon__V1__RunPlan__Part
     , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, 0, 0,NULL, 0, 0, 0, {0,NULL}, 0, 0, {0,NULL}, 0,NULL }
 
 
+struct  Carillon__V1__RunPlan__Value
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData value;
+  Carillon__V1__RunPlan__Value__Source source;
+  size_t n_alternatives;
+  ProtobufCBinaryData *alternatives;
+};
+#define CARILLON__V1__RUN_PLAN__VALUE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__value__descriptor) \
+    , {0,NULL}, {0,NULL}, CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SOURCE_UNSPECIFIED, 0,NULL }
+
+
 struct  Carillon__V1__RunPlan
 {
   ProtobufCMessage base;
@@ -1075,10 +1156,14 @@ struct  Carillon__V1__RunPlan
   protobuf_c_boolean fixed;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  size_t n_warning_details;
+  Carillon__V1__Warning **warning_details;
+  size_t n_values;
+  Carillon__V1__RunPlan__Value **values;
 };
 #define CARILLON__V1__RUN_PLAN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__descriptor) \
-    , 0,NULL, 0, 0,NULL, {0,NULL}, 0, 0,NULL }
+    , 0,NULL, 0, 0,NULL, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__RunCommandRequest__EnvironmentEntry
@@ -1264,6 +1349,15 @@ void   carillon__v1__list_logs_request__init
 /* Carillon__V1__ListLogsResponse methods */
 void   carillon__v1__list_logs_response__init
                      (Carillon__V1__ListLogsResponse         *message);
+/* Carillon__V1__SearchLogsRequest methods */
+void   carillon__v1__search_logs_request__init
+                     (Carillon__V1__SearchLogsRequest         *message);
+/* Carillon__V1__SearchLogsResponse__Match methods */
+void   carillon__v1__search_logs_response__match__init
+                     (Carillon__V1__SearchLogsResponse__Match         *message);
+/* Carillon__V1__SearchLogsResponse methods */
+void   carillon__v1__search_logs_response__init
+                     (Carillon__V1__SearchLogsResponse         *message);
 /* Carillon__V1__FollowExecutionRequest methods */
 void   carillon__v1__follow_execution_request__init
                      (Carillon__V1__FollowExecutionRequest         *message);
@@ -1309,6 +1403,9 @@ void   carillon__v1__run_plan__host__init
 /* Carillon__V1__RunPlan__Part methods */
 void   carillon__v1__run_plan__part__init
                      (Carillon__V1__RunPlan__Part         *message);
+/* Carillon__V1__RunPlan__Value methods */
+void   carillon__v1__run_plan__value__init
+                     (Carillon__V1__RunPlan__Value         *message);
 /* Carillon__V1__RunPlan methods */
 void   carillon__v1__run_plan__init
                      (Carillon__V1__RunPlan         *message);
@@ -1428,6 +1525,15 @@ typedef void (*Carillon__V1__ListLogsRequest_Closure)
 typedef void (*Carillon__V1__ListLogsResponse_Closure)
                  (const Carillon__V1__ListLogsResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__SearchLogsRequest_Closure)
+                 (const Carillon__V1__SearchLogsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SearchLogsResponse__Match_Closure)
+                 (const Carillon__V1__SearchLogsResponse__Match *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SearchLogsResponse_Closure)
+                 (const Carillon__V1__SearchLogsResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__FollowExecutionRequest_Closure)
                  (const Carillon__V1__FollowExecutionRequest *message,
                   void *closure_data);
@@ -1472,6 +1578,9 @@ typedef void (*Carillon__V1__RunPlan__Host_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__RunPlan__Part_Closure)
                  (const Carillon__V1__RunPlan__Part *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RunPlan__Value_Closure)
+                 (const Carillon__V1__RunPlan__Value *message,
                   void *closure_data);
 typedef void (*Carillon__V1__RunPlan_Closure)
                  (const Carillon__V1__RunPlan *message,
@@ -1543,6 +1652,10 @@ extern const ProtobufCMessageDescriptor carillon__v1__log_line__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__log_line__stream__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__search_logs_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__search_logs_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__search_logs_response__match__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__search_logs_response__limit__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__follow_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__follow_execution_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_request__descriptor;
@@ -1559,6 +1672,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__preview_run_request__descr
 extern const ProtobufCMessageDescriptor carillon__v1__run_plan__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__run_plan__host__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__run_plan__part__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__run_plan__value__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__run_plan__value__source__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__run_command_request__labels_entry__descriptor;

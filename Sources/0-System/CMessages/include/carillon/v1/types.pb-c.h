@@ -108,7 +108,11 @@ typedef enum _Carillon__V1__Warning__Code {
   CARILLON__V1__WARNING__CODE__TEAM_SYNC_FAILED = 105,
   CARILLON__V1__WARNING__CODE__STOP_UNDONE = 106,
   CARILLON__V1__WARNING__CODE__MEMBER_MOVED = 110,
-  CARILLON__V1__WARNING__CODE__WORK_ORPHANED = 111
+  CARILLON__V1__WARNING__CODE__WORK_ORPHANED = 111,
+  CARILLON__V1__WARNING__CODE__RUN_IN_PROGRESS = 112,
+  CARILLON__V1__WARNING__CODE__RUN_OVERLAPS = 113,
+  CARILLON__V1__WARNING__CODE__FAILURE_OPEN = 114,
+  CARILLON__V1__WARNING__CODE__LATER_SUCCESS = 115
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WARNING__CODE)
 } Carillon__V1__Warning__Code;
 typedef enum _Carillon__V1__RetryPolicy__Backoff {
@@ -537,10 +541,12 @@ struct  Carillon__V1__JobHealth
   ProtobufCBinaryData cause;
   ProtobufCBinaryData subject;
   protobuf_c_boolean watched;
+  ProtobufCBinaryData rerun;
+  ProtobufCBinaryData next_command;
 };
 #define CARILLON__V1__JOB_HEALTH__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_health__descriptor) \
-    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__LogPolicy
