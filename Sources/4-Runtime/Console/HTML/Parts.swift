@@ -4,11 +4,25 @@ import Units
 /// The building blocks of pages.
 extension HTML {
   /// Returns the page's heading with its buttons and a subtitle.
-  static func heading(_ title: HTML, about: HTML = "", actions: [HTML] = []) -> HTML {
-    """
-    <div class="heading"><h1>\(title)</h1><div class="actions">\(actions)</div></div>\
-    <p class="about">\(about)</p>
-    """
+  ///
+  /// - Parameter actions: the buttons, most important first. Those after the third go into the menu.
+  static func heading(_ title: HTML, about: HTML = "", actions: [HTML] = [], menu: [HTML] = [])
+    -> HTML
+  {
+    let buttons = actions.filter { !$0.isEmpty }
+    let more = self.menu("More", HTML(buttons.dropFirst(3) + menu))
+    return """
+      <div class="heading"><h1>\(title)</h1><div \
+      class="actions">\(Array(buttons.prefix(3)))\(more)</div></div><p class="about">\(about)</p>
+      """
+  }
+
+  /// Returns a button that opens a list of further buttons, or nothing if there are none.
+  static func menu(_ label: String, _ items: HTML) -> HTML {
+    guard !items.isEmpty else { return "" }
+    return """
+      <details class="menu" data-key="\(label)"><summary>\(label)</summary><div>\(items)</div></details>
+      """
   }
 
   /// Returns a titled section, or nothing if the content is empty.
