@@ -148,15 +148,27 @@ class ConsoleTest(unittest.TestCase):
         return response
 
     def control(self, name, within=None):
+        """Finds a button or link, even in a closed menu."""
         within = within or self.main
-        button, link = (within.get_by_role(r, name=name, exact=True) for r in ("button", "link"))
-        return button.or_(link)
+        found = [
+            scope.get_by_role(role, name=name, exact=True, include_hidden=scope is not within)
+            for scope in (within, within.locator(".menu"))
+            for role in ("button", "link")
+        ]
+        return functools.reduce(lambda one, other: one.or_(other), found)
+
+    def action(self, name, within=None):
+        """Finds a button or link, and opens its menu if it is in one."""
+        control = self.control(name, within)
+        if control.evaluate("(control) => !!control.closest('.menu:not([open])')"):
+            control.locator("xpath=ancestor::details[1]/summary").click()
+        return control
 
     def press(self, *names, within=None):
         """Clicks buttons or links, each of which leads to a page. The first one is `within`."""
         for name in names:
             with self.page.expect_navigation():
-                self.control(name, within).click()
+                self.action(name, within).click()
             self.settle()
             within = None
 
@@ -193,5 +205,5 @@ class ConsoleTest(unittest.TestCase):
 
     def download(self, within=None):
         with self.page.expect_download() as download:
-            self.control("Download", within).click()
+            self.action("Download", within).click()
         return download.value.path().read_bytes()

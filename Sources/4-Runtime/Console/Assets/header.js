@@ -41,12 +41,4 @@ export function startHeader() {
   const current = document.querySelector(".bar nav [aria-current]");
   const nav = current?.parentNode;
   nav?.scrollTo(current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2, 0);
-  const menu = document.getElementById("module-switch");
-  if (!menu) return;
-  addEventListener("click", ({ target }) => (menu.open &&= menu.contains(target)));
-  menu.addEventListener("keydown", ({ key }) => {
-    if (key !== "Escape") return;
-    menu.open = false;
-    menu.firstChild.focus();
-  });
 }

@@ -32,8 +32,8 @@ function around(target) {
 }
 
 function pointedAt() {
-  // A touch screen has no hover, so a finger may be above any visible row button.
-  if (isTouch) return all(`main td :is(${buttons})`).filter(isInView);
+  // A touch screen has no hover, so a finger may be above any visible row button or menu item.
+  if (isTouch) return all(`main :is(td, .menu[open]) :is(${buttons})`).filter(isInView);
   const target = all(":hover").at(-1);
   // Until the pointer moves, its position is left over from the previous page.
   return hasMoved || target?.closest("td.actions") ? around(target) : [];

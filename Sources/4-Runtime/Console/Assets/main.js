@@ -3,6 +3,7 @@
 import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
 import { keepCurrent } from "./live.js";
+import { listenToMenus } from "./menus.js";
 import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
@@ -65,6 +66,7 @@ if (document.getElementById("strip")) {
   startHeader();
   listenToTicks();
   listenToKeys();
+  listenToMenus();
   keepCurrent();
   document.addEventListener("click", copyLink);
 }

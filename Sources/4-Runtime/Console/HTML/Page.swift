@@ -106,10 +106,10 @@ extension Page {
   }
 
   /// Preloads the modules that `main.js` imports, so that the browser fetches them in parallel.
-  private static let imports = ["base", "dom", "header", "hold", "keys", "live", "ticks", "time"]
-    .map { name -> HTML in
-      #"<link rel="modulepreload" href="\#(Assets.link(name + ".js"))">"#
-    }
+  private static let imports = "base dom header hold keys live menus ticks time".split(
+    separator: " "
+  )
+  .map { name -> HTML in #"<link rel="modulepreload" href="\#(Assets.link(name + ".js"))">"# }
 
   private static let zoneSwitch: HTML = """
     <span class="scriptless">Times are in UTC</span><label class="scripted">Time zone <select \

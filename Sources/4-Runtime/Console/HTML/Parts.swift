@@ -110,7 +110,11 @@ extension RequestContext {
     _ label: String, _ target: Link, for role: Access.Role = .operator, isMain: Bool = false
   ) -> HTML {
     guard may(role) else { return "" }
-    return #"<a class="button\#(if: isMain, " main")" href="\#(target)">\#(label)</a>"#
+    let destroys = ["Delete", "Discard", "Purge", "Remove", "Revoke"].contains {
+      label.hasPrefix($0)
+    }
+    let look: HTML = isMain ? " main" : destroys ? " destructive" : ""
+    return #"<a class="button\#(look)" href="\#(target)">\#(label)</a>"#
   }
 
   /// Returns a button for a form that shows an action's plan, and then returns to this page.

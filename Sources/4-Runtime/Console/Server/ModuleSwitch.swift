@@ -66,9 +66,9 @@ struct ModuleSwitch: Sendable {
       placeholder="Another module" required></form>
       """
     return """
-      <details id="module-switch" \
-      data-module="\(value: context.module)"><summary>\(context.module.isEmpty ? "All modules" : "Module: " + context.module)</summary><div \
-      class="menu"><form method="post" \
+      <details id="module-switch" class="menu" \
+      data-module="\(value: context.module)"><summary>\(context.module.isEmpty ? "All modules" : "Module: " + context.module)</summary><div><form \
+      method="post" \
       action="\(action)">\(choices)</form>\(if: isCut, other)</div></details>
       """
   }
