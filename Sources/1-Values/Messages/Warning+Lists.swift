@@ -50,3 +50,4 @@ extension HasCodedWarnings {
 extension Job: HasCodedWarnings {}
 extension ApplyModuleResponse: HasCodedWarnings {}
 extension ClusterStatus: HasCodedWarnings {}
+extension RunPlan: HasCodedWarnings {}

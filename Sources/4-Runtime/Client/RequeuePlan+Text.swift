@@ -134,3 +134,35 @@ extension ListExecutionsResponse {
     return flows.isEmpty ? nil : Selection(ids: flows.map(\.id))
   }
 }
+
+extension RunPlan.Value {
+  /// Where the value comes from, in words.
+  package var origin: String {
+    switch source {
+    case .schedule: "from the schedule"
+    case .earlierRun: "from the earlier run"
+    case .jobDefault: "the job's default"
+    default: "given for this run"
+    }
+  }
+}
+
+extension RunPlan {
+  /// The warnings about the job's other runs and its schedules.
+  package var startWarnings: [Warning] { codedWarnings.filter { $0.code != .unspecified } }
+}
+
+extension [Execution] {
+  /// The executions that a requeue by filter repeats, grouped by job in the order of this list.
+  package var requeuedByJob: [[Execution]] {
+    let runs = filter {
+      $0.endTime != nil && $0.parent.isEmpty && !$0.isOneOff && $0.requeuedAs.isEmpty
+    }
+    return runs.byJob
+  }
+
+  package var byJob: [[Execution]] {
+    var seen = Set<String>()
+    return map(\.job).filter { seen.insert($0).inserted }.map { job in filter { $0.job == job } }
+  }
+}

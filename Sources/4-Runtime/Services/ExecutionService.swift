@@ -22,7 +22,7 @@ struct ExecutionService {
     context.registerRead(&router, Method.getFlow, .getFlow)
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerRead(&router, Method.getRunPlan, .getRunPlan)
-    context.registerRead(&router, Method.previewRun, .previewRun)
+    RunPreview(context: context).register(&router, Method.previewRun)
     context.registerWrite(&router, Method.runCommand, .runCommand)
     context.registerWrite(&router, Method.approveExecution, .approveExecution)
     context.registerWrite(&router, Method.refuseExecution, .refuseExecution)

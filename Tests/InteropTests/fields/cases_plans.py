@@ -8,6 +8,13 @@ PLANS = "StateMachineTests/RunPlanTests.swift:"
 PREVIEWS = {
     "request": Tested(PLANS + "previewEqualsThePlanOfTheSameRequest"),
     "command": Tested(PLANS + "previewOfAOneOffCommandListsHostsAndWarnsIfThereAreNone"),
+    **dict.fromkeys(
+        ["schedule", "requeue"],
+        Tested(
+            "InteropTests/console/test_previews.py:"
+            "test_each_way_of_starting_shows_the_values_and_what_else_has_happened"
+        ),
+    ),
 }
 LAUNCHED = Tested(
     "StateMachineTests/OneOffCommandTests.swift:commandRunsWithItsSettingsAndIsAudited"

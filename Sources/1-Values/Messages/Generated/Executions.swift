@@ -408,7 +408,7 @@ public struct Execution: WireMessage {
   public var parameters: [Label] = []
   /// Whether the execution records a run of a watched job, which the cluster neither starts nor stops.
   public var watched: Bool = false
-  /// Whether the execution was a dead letter, and has been discarded instead of requeued.
+  /// Whether somebody has discarded the execution from the dead letters, and nobody has requeued it since.
   public var dismissed: Bool = false
 
   public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: TimeSpan? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil, item: Bytes = [], command: String = "", failedPart: FailedPart? = nil, run: String = "", runHost: String = "", lostHosts: [String] = [], omittedHosts: [OmittedHosts] = [], awaitingReboot: Bool = false, stopError: String = "", reportError: String = "", parameters: [Label] = [], watched: Bool = false, dismissed: Bool = false) {
@@ -2474,14 +2474,11 @@ public struct RunPlan: WireMessage {
     public var value: String = ""
     /// Where the value comes from.
     public var source: RunPlan.Value.Source = .unspecified
-    /// The values that the job's other schedules or its default give instead, such as `nightly: dry`.
-    public var alternatives: [String] = []
 
-    public init(name: String = "", value: String = "", source: RunPlan.Value.Source = .unspecified, alternatives: [String] = []) {
+    public init(name: String = "", value: String = "", source: RunPlan.Value.Source = .unspecified) {
       self.name = name
       self.value = value
       self.source = source
-      self.alternatives = alternatives
     }
 
     public init() {}
@@ -6169,9 +6166,6 @@ extension RunPlan.Value: @unsafe ProtobufCBacked {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.value.len > 0 { self.value = try unsafe Reading.text(c.pointee.value, "value") }
     self.source = RunPlan.Value.Source(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.source.rawValue))
-    if unsafe c.pointee.n_alternatives > 0 {
-      self.alternatives = try unsafe Reading.texts(c.pointee.n_alternatives, c.pointee.alternatives, "alternatives")
-    }
   }
 
   @inline(never)
@@ -6184,10 +6178,6 @@ extension RunPlan.Value: @unsafe ProtobufCBacked {
       unsafe c.pointee.value = Writing.bytes(value)
     }
     unsafe c.pointee.source = .init(rawValue: .init(truncatingIfNeeded: source.rawValue))
-    if !alternatives.isEmpty {
-      unsafe c.pointee.n_alternatives = alternatives.count
-      unsafe c.pointee.alternatives = Writing.all(alternatives)
-    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -6195,7 +6185,6 @@ extension RunPlan.Value: @unsafe ProtobufCBacked {
     writer.field("name", name)
     writer.field("value", value)
     writer.field("source", source)
-    writer.field("alternatives", alternatives)
     writer.endObject()
   }
 }

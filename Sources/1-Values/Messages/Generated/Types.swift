@@ -169,6 +169,8 @@ public struct Warning: WireMessage {
     case failureOpen
     /// The job has succeeded since the run that would be repeated. The subject is the later run.
     case laterSuccess
+    /// A schedule of the job passes other values than the new run gets. The subject is that schedule.
+    case scheduleValuesDiffer
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -235,6 +237,7 @@ public struct Warning: WireMessage {
       case 113: self = .runOverlaps
       case 114: self = .failureOpen
       case 115: self = .laterSuccess
+      case 116: self = .scheduleValuesDiffer
       default: self = .unrecognized(rawValue)
       }
     }
@@ -302,6 +305,7 @@ public struct Warning: WireMessage {
       case .runOverlaps: 113
       case .failureOpen: 114
       case .laterSuccess: 115
+      case .scheduleValuesDiffer: 116
       case .unrecognized(let value): value
       }
     }
@@ -369,11 +373,12 @@ public struct Warning: WireMessage {
       case .runOverlaps: "RUN_OVERLAPS"
       case .failureOpen: "FAILURE_OPEN"
       case .laterSuccess: "LATER_SUCCESS"
+      case .scheduleValuesDiffer: "SCHEDULE_VALUES_DIFFER"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer]
   }
 
   /// The kind of warning.
@@ -1247,6 +1252,7 @@ public struct JobHealth: WireMessage {
     case runningTooLong
     /// OVERDUE: `count` scheduled runs in a row did not happen. `detail` gives the cause: OVERLAP,
     /// MISSED, QUEUE_FULL, REPLACED or WAITING. With EVENT, a listener has missed `count` events.
+    /// Otherwise `subject` is the schedule.
     case runsSkipped
     /// OVERDUE: the worker that runs `execution` has stopped responding.
     case workerLost
@@ -1255,6 +1261,7 @@ public struct JobHealth: WireMessage {
     /// STUCK: `execution` has waited for longer than `limit`.
     case waitingTooLong
     /// STUCK: `execution` waits because somebody paused its queue or disabled its job. Nobody is notified.
+    /// `detail` and `subject` name the stop, as for STOPPED.
     case paused
     /// STALE: no run has succeeded within `limit`.
     case noRecentSuccess

@@ -858,7 +858,7 @@ extension Comments {
     carillon.v1.Execution.creator The principal that requested the execution.
     carillon.v1.Execution.dead_letter Whether the execution has failed permanently and has been neither requeued nor discarded.
     carillon.v1.Execution.dedup_key The deduplication key.
-    carillon.v1.Execution.dismissed Whether the execution was a dead letter, and has been discarded instead of requeued.
+    carillon.v1.Execution.dismissed Whether somebody has discarded the execution from the dead letters, and nobody has requeued it since.
     carillon.v1.Execution.disposition What the job's deduplication rule did with the request. Only ExecuteJob sets this field, and only if the rule took effect.
     carillon.v1.Execution.due The scheduled run that the execution belongs to, if it comes from a schedule. If such a run only led to the execution, through events or follow-ups, `schedule` is empty.
     carillon.v1.Execution.due_time When the execution was first eligible to start.
@@ -2416,7 +2416,6 @@ extension Comments {
     carillon.v1.RunPlan.Part.target On how many hosts the part runs. It is absent for an ordinary run on one host.
     carillon.v1.RunPlan.Part.user The user that the part runs as. It is empty for the worker's own user.
     carillon.v1.RunPlan.Value A value that the run receives.
-    carillon.v1.RunPlan.Value.alternatives The values that the job's other schedules or its default give instead, such as `nightly: dry`.
     carillon.v1.RunPlan.Value.name The name of the parameter, or of a top-level field of the payload.
     carillon.v1.RunPlan.Value.source Where the value comes from.
     carillon.v1.RunPlan.Value.value The beginning of the value, as text. Passwords are masked.

@@ -438,6 +438,10 @@ public struct VersionRule: Sendable {
   public static let disposableWorkers = VersionRule(since: .v12)
   /// A worker can accept only the commands that use its launchers.
   public static let launcherWorkers = VersionRule(since: .v12)
+  /// A dead letter that somebody discards is marked, so that a requeue by filter can leave it out.
+  public static let markedDismissals = VersionRule(since: .v12)
+  /// An alert about missed runs names their schedule.
+  public static let missesNameSchedule = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -141,17 +141,12 @@ main:focus-visible { outline: none }
 }
 #page-zone { width: 152px }
 #page-zone, #page-theme { margin-left: 4px }
-#module-switch { position: relative; margin: 0 }
 #module-switch:not([data-module=""]) summary { background: var(--link); color: var(--page) }
-.menu, .floating > *, .ticks {
+.menu > div, .floating > *, .ticks {
   border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page);
   color: var(--text);
   box-shadow: 0 4px 16px #0003;
 }
-.menu { position: absolute; z-index: 4; top: 32px; width: 220px; max-height: 70vh; overflow: auto }
-.menu form { display: grid; padding: 4px; font-size: 14px }
-.menu button { border: 0; text-align: left; white-space: normal; outline-offset: -2px }
-.menu [aria-current] { background: var(--panel); font-weight: 600 }
 #notice {
   --tone: var(--done);
   margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; border-left: 4px solid var(--tone);
@@ -1187,14 +1182,6 @@ export function startHeader() {
   const current = document.querySelector(".bar nav [aria-current]");
   const nav = current?.parentNode;
   nav?.scrollTo(current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2, 0);
-  const menu = document.getElementById("module-switch");
-  if (!menu) return;
-  addEventListener("click", ({ target }) => (menu.open &&= menu.contains(target)));
-  menu.addEventListener("keydown", ({ key }) => {
-    if (key !== "Escape") return;
-    menu.open = false;
-    menu.firstChild.focus();
-  });
 }
 
 """###),
@@ -1233,8 +1220,8 @@ function around(target) {
 }
 
 function pointedAt() {
-  // A touch screen has no hover, so a finger may be above any visible row button.
-  if (isTouch) return all(`main td :is(${buttons})`).filter(isInView);
+  // A touch screen has no hover, so a finger may be above any visible row button or menu item.
+  if (isTouch) return all(`main :is(td, .menu[open]) :is(${buttons})`).filter(isInView);
   const target = all(":hover").at(-1);
   // Until the pointer moves, its position is left over from the previous page.
   return hasMoved || target?.closest("td.actions") ? around(target) : [];
@@ -1744,6 +1731,7 @@ if (earlier) loadEarlier(earlier).catch(() => {});
 import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
 import { keepCurrent } from "./live.js";
+import { listenToMenus } from "./menus.js";
 import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
@@ -1806,6 +1794,7 @@ if (document.getElementById("strip")) {
   startHeader();
   listenToTicks();
   listenToKeys();
+  listenToMenus();
   keepCurrent();
   document.addEventListener("click", copyLink);
 }
@@ -1815,6 +1804,88 @@ if (document.querySelector("[data-form]")) import("./forms.js");
 if (document.querySelector(".search-bar")) import("./search.js");
 for (const picker of document.querySelectorAll(".picker")) {
   import("./moments.js").then(({ placeMoments }) => placeMoments(picker));
+}
+
+"""###),
+("menus.css", ###"""
+/* Menus: a button that opens a list of actions or settings */
+.menu { position: relative; margin: 0 }
+.menu > summary {
+  display: flex; align-items: center; gap: 8px; min-height: 32px; padding: 5px 12px;
+  border: 1px solid var(--edge); border-radius: 6px; background: var(--page);
+  font-weight: 400; white-space: nowrap; list-style: none; user-select: none;
+}
+.menu > summary::-webkit-details-marker { display: none }
+.menu > summary::after {
+  content: ""; flex: none; width: 6px; height: 6px; margin-top: -3px; rotate: 45deg;
+  border: solid; border-width: 0 1.5px 1.5px 0;
+}
+.menu > summary:hover, .menu[open] > summary { background: var(--panel) }
+td .menu > summary { min-height: 24px; padding: 1px 8px; font-size: 12px }
+.menu > div {
+  position: absolute; z-index: 4; right: 0; width: max-content; min-width: 180px; max-width: 320px;
+  max-height: 70vh; margin-top: 4px; padding: 4px; overflow: auto;
+}
+.menu:not([open]) > div { display: none }
+details.menu > div :is(a, button) {
+  display: block; width: 100%; min-height: 32px; padding: 6px 12px; border: 0; border-radius: 4px;
+  background: none; color: inherit; font-size: 14px; font-weight: 400; line-height: 20px;
+  text-align: left; text-decoration: none; white-space: normal; outline-offset: -2px;
+}
+details.menu > div :is(a, button):is(:hover, [aria-current]) { background: var(--panel) }
+details.menu > div [aria-current] { font-weight: 600 }
+details.menu > div .destructive { color: var(--failed) }
+.menu > div > :not(.destructive) + .destructive {
+  margin-top: 9px; border-radius: 0 0 4px 4px; box-shadow: 0 -4px var(--page), 0 -5px var(--line);
+}
+@media (pointer: coarse) {
+  .menu > summary, td .menu > summary, details.menu > div :is(a, button) {
+    min-height: 44px; align-content: center;
+  }
+}
+@media (min-width: 861px) { .heading > .actions { margin-left: auto } }
+/* On a narrow screen, the button can be anywhere in its row, so the list spans the row. */
+@media (max-width: 860px) {
+  .menu { position: static }
+  .heading, .callout, .context, tbody tr { position: relative }
+  .menu > div { inset-inline: 0; width: auto; min-width: 0; max-width: none }
+  .heading .menu > summary { padding-inline: 8px; font-size: 12px }
+}
+
+"""###),
+("menus.js", ###"""
+// Menus are <details> elements, so they open without JavaScript. This adds the usual ways to close them,
+// and the arrow keys.
+
+const openMenus = () => [...document.querySelectorAll(".menu[open]")];
+
+function closeOthers({ target }) {
+  // A click on a menu's padding moves the focus to the surrounding <main>.
+  if (target.matches?.("main:has(.menu:hover)")) return;
+  for (const menu of openMenus()) menu.open = menu.contains(target);
+}
+
+function onKey(event) {
+  const menu = event.target.closest(".menu") ?? openMenus()[0];
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (event.key === "Escape" && menu?.open) {
+    menu.open = false;
+    menu.querySelector("summary").focus();
+  } else if (by && menu && !event.target.matches("select")) {
+    event.preventDefault();
+    menu.open = true;
+    const items = [...menu.querySelectorAll("a, button, input, select")].filter((one) => one.offsetParent);
+    const index = items.indexOf(event.target);
+    items.at(index < 0 ? Math.min(by, 0) : (index + by) % items.length)?.focus();
+  }
+}
+
+export function listenToMenus() {
+  addEventListener("pointerdown", closeOthers);
+  addEventListener("focusin", closeOthers);
+  addEventListener("keydown", onKey);
+  // The Back button must not return to an open menu.
+  addEventListener("pagehide", () => openMenus().forEach((menu) => (menu.open = false)));
 }
 
 """###),

@@ -114,8 +114,8 @@ struct FailingJobsTable {
       job.deadLetterLink)
     return [
       health.badge, .job(job.name), .execution(execution?.id ?? ""),
-      health.explanation(details), bars(job), .time(health.sinceTime),
-      health.actions(job, execution, context),
+      health.explanation(details, job, context), bars(job), .time(health.sinceTime),
+      health.button(job, context),
     ]
   }
 
@@ -123,33 +123,38 @@ struct FailingJobsTable {
   /// because the row's link and buttons already lead to the log and the rerun.
   private func failed(_ job: JobSummary) async throws -> [HTML] {
     let (rights, failing) = (job.rights(context), job.health?.state == .failing ? job.health : nil)
-    let last = try await context.executionIfStored(job.lastFailure?.execution)
+    var last = try await context.executionIfStored(job.lastFailure?.execution)
+    // The row shows a rerun in progress with its state.
+    if failing?.rerun.isEmpty == false { last?.requeuedAs = "" }
     var dead: Execution?
     if job.deadLetters > 0 {
       dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
-    let dismiss = (.executions / "-" / "discard").with("filter", job.deadLetterFilter)
-    var actions = job.runButton(rights)
-    if job.deadLetters > 0 {
-      let latest = (job.watched ? nil : dead).map {
-        rights.button("Run again…", Link.execution($0.id) / "requeue")
-      }
-      actions = (latest ?? "") + rights.button("Dismiss…", dismiss)
-    }
     let shown = failing == nil ? dead : last
-    if let shown, shown.failedPart != nil, shown.parent.isEmpty, shown.requeuedAs.isEmpty {
+    let dismiss = rights.button(
+      "Dismiss…", (.executions / "-" / "discard").with("filter", job.deadLetterFilter))
+    var actions = (failing?.button(job, context) ?? "") + (dead == nil ? "" : dismiss)
+    // The job has recovered, so repeating an old failure is rarely right and comes second.
+    if failing == nil, let dead {
+      let label = dead.failedPart == nil ? "Run again…" : "Run failed parts again…"
+      actions += rights.button(label, Link.execution(dead.id) / "requeue")
+    } else if let failing, !failing.subject.isEmpty {
+      let resume = rights.formButton(
+        "Resume schedule…", .schedule(job.name, failing.subject) / "resume")
       actions =
-        rights.button("Run failed parts again…", Link.execution(shown.id) / "requeue")
-        + (job.deadLetters > 0 ? rights.button("Dismiss…", dismiss) : "")
+        failing.button(job, context) + (dead == nil ? resume : .menu("More", resume + dismiss))
     }
-    if let failing, !failing.subject.isEmpty { actions += failing.resumeButton(job, context) }
+    let rerun = try await context.executionIfStored(failing?.rerun)
     let resolved =
-      job.lastSuccess == nil ? Badge.html("Unacknowledged", .quiet) : Badge.html("Recovered", .done)
+      job.lastSuccess == nil ? Badge.html("Unresolved", .quiet) : Badge.html("Recovered", .done)
     // The failed part of a flow says more than the message of its health.
     let message = shown?.failedPart == nil ? failing : nil
     let details = HTML.line(
       job.disabled ? Badge.html(state: "DISABLED") : nil,
       message == nil ? shown?.why : message?.details(of: shown),
+      rerun.map { "Rerun \(HTML.execution($0.id)) \($0.badge)" },
+      shown?.dismissed == true
+        ? .muted("Dismissed. The job stays failing until a run succeeds.") : nil,
       message == nil && job.failuresInARow > 1
         ? "\(job.failuresInARow.grouped) failures in a row" : nil,
       failing != nil && job.deadLetters == 1 && shown?.id == dead?.id ? nil : job.deadLetterLink

@@ -34,7 +34,10 @@ final class NotificationDetails {
       let next = { [self] in readLog(at: index) { [self] in gather(from: index + 1, then: done) } }
       let execution = try? Execution(decoding: answer.result.get())
       if node.machineVersion.follows(.leaderDecidesAlerts) {
-        command.details[index].nextStep = insteadOfRequeue(of: execution)
+        let current = node.readMachine {
+          $0.unusualNextStep(after: request.execution, ofJob: execution?.job ?? "")
+        }
+        command.details[index].nextStep = current ?? insteadOfRequeue(of: execution)
       }
       guard let execution else { return next() }
       node.definition(of: execution) { [self] job in
@@ -49,7 +52,7 @@ final class NotificationDetails {
     }
   }
 
-  /// Returns the advice about a failed run that cannot be requeued, or an empty string if it can.
+  /// Returns the advice about an earlier failure that cannot be requeued, or an empty string if it can.
   private func insteadOfRequeue(of execution: Execution?) -> String {
     guard let execution else {
       return

@@ -61,7 +61,8 @@ struct ExecutionRun: ClusterCommand {
       case .enqueue(let request): request
       case .execute(let request):
         EnqueueRequest(
-          job: request.job, queue: request.queue, priority: request.priority,
+          job: request.job, payload: request.payload, contentType: request.contentType,
+          queue: request.queue, priority: request.priority,
           placement: request.placement, target: request.target)
       }
     }
@@ -96,7 +97,8 @@ struct ExecutionRun: ClusterCommand {
   @Flag(help: "With --wait: also print the events and executions that this run caused.")
   var events = false
   @Flag(help: "Ignore the job's deduplication rule.") var force = false
-  @Flag(help: "Validate the request and list its hosts and steps, without running anything.")
+  @Flag(
+    help: "Validate the request and list its values, hosts and steps, without running anything.")
   var dryRun = false
 
   private var parameters: [String] { arguments.words }
@@ -139,12 +141,13 @@ struct ExecutionRun: ClusterCommand {
     }
     let request = try await request(
       FlowFlags.inherited(from: job, by: settings.given, on: cluster), of: stored)
+    let preview = PreviewRunRequest(request: request.asEnqueue)
+    if !dryRun { try await cluster.warn(before: preview) }
     let made = try await submit(request, on: cluster)
     guard dryRun, duplicateLine(made) == nil else {
       return try await report(made, waits: wait, on: cluster)
     }
-    let plan = try await cluster.plan(
-      Methods.ExecutionService.previewRun, PreviewRunRequest(request: request.asEnqueue))
+    let plan = try await cluster.plan(Methods.ExecutionService.previewRun, preview)
     let details = await PlanDetails(of: plan, on: cluster)
     try Printer(format: cluster.output)
       .dryRun(made, plan, details, headline: "an execution of \(job) would be created")

@@ -114,6 +114,7 @@ class Warning(_Message):
     RUN_OVERLAPS: _b.int
     FAILURE_OPEN: _b.int
     LATER_SUCCESS: _b.int
+    SCHEDULE_VALUES_DIFFER: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -2238,12 +2239,10 @@ class RunPlan(_Message):
         name: _b.str
         value: _b.str
         source: _b.int
-        alternatives: _containers.RepeatedScalarFieldContainer[_b.str]
         def __init__(_self, *,
             name: _b.str | None = ...,
             value: _b.str | None = ...,
             source: _b.int | _b.str | None = ...,
-            alternatives: _t.Iterable[_b.str] | None = ...,
         ) -> None: ...
     parts: _containers.RepeatedCompositeFieldContainer[_api.RunPlan.Part]
     truncated: _b.bool

@@ -82,8 +82,10 @@ extension Rendering {
     _ machine: StateMachine, of job: Int32, _ problem: JobProblem?, _ visibility: Visibility
   ) -> JobHealth {
     guard let problem else { return JobHealth(state: .healthy) }
-    var health = problem.message
+    var (health, repair) = (problem.message, Repair.requeue)
     if problem.reason == .lastRunFailed {
+      repair = machine.repair(of: problem, job: job)
+      if case .underWay(let rerun) = repair { health.rerun = rerun.text }
       let failure = machine.notificationState.watches[machine.jobs[job: job].id].failure
       // The error of a flow may come from a step whose job is hidden.
       if let failure, failure.part == .none || visibility.shows(job: failure.partJob) {
@@ -93,9 +95,28 @@ extension Rendering {
       machine.executions[slot].phase == .waiting || problem.reason == .stopFailed,
       visibility.shows(job: machine.jobs[job: machine.executions[slot].job].id)
     {
-      health.cause = machine.executions[slot].stopFailure?.error ?? waiting(machine, slot).detail
+      let wait = waiting(machine, slot)
+      health.cause = machine.executions[slot].stopFailure?.error ?? wait.detail
+      if problem.reason == .paused {
+        health.nameStop(wait, of: machine.executions[slot].job, machine)
+      }
     }
-    health.addWording(job: machine.jobs[job: job].name, flow: problem.flow?.text)
+    health.addWording(job: machine.jobs[job: job].name, flow: problem.flow?.text, repair: repair)
     return health
+  }
+}
+
+extension JobHealth {
+  /// Sets `detail` and `subject` to the stop that holds an execution back, if it can be ended.
+  fileprivate mutating func nameStop(_ wait: Waiting, of job: Int32, _ machine: StateMachine) {
+    let isInService = machine.jobs[job: job].deletion == .none && !machine.isWatched(job: job)
+    switch wait.subject {
+    case .queue: (detail, subject) = (JobStop.Kind.queuePaused.rawValue, wait.on.first ?? "")
+    case .module:
+      (detail, subject) = (JobStop.Kind.moduleDisabled.rawValue, machine.moduleName(of: job))
+    case .job where isInService:
+      (detail, subject) = (JobStop.Kind.jobDisabled.rawValue, wait.on.first ?? "")
+    default: break
+    }
   }
 }

@@ -2,12 +2,15 @@ public import Messages
 import Units
 
 /// The messages that describe a job's health. They are never stored, so they can be reworded in any
-/// release.
+/// release. The first command of a next step is what the console offers as its main button, so it must be
+/// safe to run without reading further.
 extension JobHealth {
-  /// Sets `message` and `nextStep` from the other fields. `flow` is the ID of the top-level execution,
+  /// Sets `message`, `nextStep` and `nextCommand` from the other fields. `flow` is the ID of the top-level execution,
   /// if the execution is a failed part of it.
-  public mutating func addWording(job: String, flow: String? = nil) {
-    let usual = sentences(job: job, flow: flow)
+  public mutating func addWording(job: String, flow: String? = nil, repair: Repair = .requeue) {
+    let usual =
+      reason == .lastRunFailed
+      ? sentencesForFailure(job: job, flow: flow, repair) : sentences(job: job)
     let (what, next) = watched ? sentences(ofWatched: job, usual) : usual
     let lead = reason == .stopped ? ". It was disabled by" : ":"
     let because = cause.split(whereSeparator: \.isNewline).first.map { "\(lead) \($0)" } ?? ""
@@ -17,6 +20,8 @@ extension JobHealth {
       message += " The schedule '\(subject)' has been paused."
       nextStep += " Then resume the schedule with 'clusterctl schedule resume \(job)/\(subject)'."
     }
+    let quoted = nextStep.split(separator: "'")
+    nextCommand = quoted.first { $0.hasPrefix("clusterctl ") }.map(String.init) ?? ""
   }
 
   /// Turns the codes that apply stores in place of a worker's error into readable text.
@@ -32,52 +37,61 @@ extension JobHealth {
     }
   }
 
-  private func sentences(job: String, flow: String?) -> (what: String, next: String) {
-    let run = step.isEmpty ? "A run" : "Step '\(step)'"
-    let onHost = host.isEmpty ? "" : " on \(host)"
-    let limitText = JobHealth.text(limit ?? .zero)
-    let inspect = "Find out why it is waiting with 'clusterctl execution get \(execution)'"
-    switch reason {
-    case .lastRunFailed:
-      let runs = count > 1 ? "\(count) runs in a row have failed. The last one" : "The last run"
-      // `clusterctl run` would lose the parameters, the host and the scheduled time of the failed run.
-      let verb = flow == nil ? "repeat the failed work" : "if the whole run has failed, resume it"
-      let again = "\(verb) with 'clusterctl execution requeue \(flow ?? execution)'"
-      guard detail != "EXPIRED" else {
-        return (
-          "\(runs) expired before it could start",
-          "Use 'clusterctl worker list' to check that the job has a worker, then \(again)."
-        )
+  private var onHost: String { host.isEmpty ? "" : " on \(host)" }
+
+  private func sentencesForFailure(job: String, flow: String?, _ repair: Repair) -> (String, String)
+  {
+    let runs = count > 1 ? "\(count) runs in a row have failed. The last one" : "The last run"
+    let end =
+      switch detail {
+      case "EXPIRED": "expired before it could start"
+      case "TIMEOUT": "timed out"
+      case "ATTEMPT_LOST": "lost its worker"
+      case FlowReason.cleanupFailed: "did not complete its cleanup, and failed"
+      default: "failed"
       }
-      let end =
-        switch detail {
-        case "TIMEOUT": "timed out"
-        case "ATTEMPT_LOST": "lost its worker"
-        case FlowReason.cleanupFailed: "did not complete its cleanup, and failed"
-        default: "failed"
-        }
+    // `clusterctl run` would lose the parameters, the host and the scheduled time of the failed run.
+    let again = "repeat the failed work with 'clusterctl execution requeue \(flow ?? execution)'."
+    let next =
+      switch repair {
+      case .underWay(let rerun):
+        "The failed run is being repeated. Follow it with 'clusterctl execution get \(rerun.text)'."
+      case .flowInProgress:
+        "Its flow is still running. Follow it with 'clusterctl execution get \(flow ?? execution)'."
+      case .closed:
+        """
+        The failure has been dismissed, deleted or repeated, and the job stays failing until a run \
+        succeeds. See its runs with 'clusterctl execution list --job \(job)'.
+        """
+      case .requeue where detail == "EXPIRED": "Make sure that the job has a worker, and \(again)"
       // A run without a host never had an attempt: it is a parent whose members could not run.
-      let look =
-        host.isEmpty
-        ? "Inspect the run with 'clusterctl execution get \(execution)'"
-        : "Read the run's log with 'clusterctl logs \(execution)'"
-      return (
-        "\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)",
-        "\(look), fix the cause, and \(again)."
-      )
+      case .requeue where host.isEmpty:
+        "Fix the cause, and \(again) See the details with 'clusterctl execution get \(execution)'."
+      case .requeue: "Fix the cause, and \(again) Read the log with 'clusterctl logs \(execution)'."
+      }
+    return ("\(runs) \(end)\(step.isEmpty ? "" : " in step '\(step)'")\(onHost)", next)
+  }
+
+  private func sentences(job: String) -> (what: String, next: String) {
+    let run = step.isEmpty ? "A run" : "Step '\(step)'"
+    let limitText = JobHealth.text(limit ?? .zero)
+    let (inspect, cancel) = (
+      "'clusterctl execution get \(execution)'", "'clusterctl execution cancel \(execution)'"
+    )
+    switch reason {
     case .runningTooLong where detail == "REPORT":
       return (
         "\(run) has ended, but the cluster has not accepted its report for more than \(limitText)",
-        "See the cause, such as a full queue, with 'clusterctl execution get \(execution)'."
+        "See the cause, such as a full queue, with \(inspect)."
       )
     case .runningTooLong:
-      let cancel =
-        "If the run is hanging, cancel it with 'clusterctl execution cancel \(execution)'."
-      guard detail != "LATE" else { return ("\(run) has not finished by its deadline", cancel) }
+      let check =
+        "Check its progress with 'clusterctl logs \(execution)'. If it is hanging, stop it with \(cancel)."
+      guard detail != "LATE" else { return ("\(run) has not finished by its deadline", check) }
       let usual = usualDuration.map { ", although it usually takes \(JobHealth.text($0))" } ?? ""
       return (
         "\(run) has been running\(onHost) for more than \(limitText)\(usual)",
-        cancel + " If this duration is normal, raise the job's limit with --notify-longer-than."
+        check + " " + raiseLimit(of: job)
       )
     case .runsSkipped: return sentencesForSkippedRuns(job: job)
     case .hostLeftOut: return sentencesForLeftOutHosts(job: job)
@@ -86,40 +100,41 @@ extension JobHealth {
       return (
         "The job runs twice: the cluster starts it, and cron also ran it\(onHost) at \(sinceText)",
         """
-        Remove the job's line from the crontab. The alert ends after two runs without a report. To leave \
-        the job to cron instead, run 'clusterctl job update \(job) --watched'.
+        Remove the job's line from the crontab. The alert ends after two runs without a report. Or leave \
+        the job to cron with 'clusterctl job update \(job) --watched'.
         """
       )
     case .workerLost:
       return (
         "\(run) was in progress\(onHost) when its worker stopped responding",
         """
-        Restart or reconnect the worker. If the host is permanently down, end the attempt with \
-        'clusterctl execution abandon \(execution)'.
+        Restart or reconnect the worker, and check the run with \(inspect). If the host is permanently \
+        down, end the attempt with 'clusterctl execution abandon \(execution)'.
         """
       )
     case .stopFailed where detail == "HANDLER":
       return (
         "\(run) has timed out\(onHost), but its handler is still running, so its retry has to wait",
         """
-        If the work needs this long, raise the job's timeout. If the handler is hanging, restart its \
-        worker, or let the retry start beside it with 'clusterctl execution abandon \(execution)'.
+        Check its progress with 'clusterctl logs \(execution)'. If the work needs this long, raise the \
+        job's timeout. If the handler is hanging, restart its worker, or let the retry start beside it \
+        with 'clusterctl execution abandon \(execution)'.
         """
       )
     case .stopFailed:
       return (
         "\(run) may still be in progress, because its launcher\(onHost) cannot stop it",
         """
-        Fix the cause; the worker keeps trying. Or make sure that the command has ended, and run \
-        'clusterctl execution abandon \(execution)'.
+        See the cause with \(inspect), and fix it; the worker keeps trying. Or make sure that the command \
+        has ended, and end the attempt with 'clusterctl execution abandon \(execution)'.
         """
       )
     case .noWorker where detail == JobProblem.cleanup:
       return (
         "The cleanup step '\(step)' is waiting for a worker\(onHost), so its run cannot end",
         """
-        Start the worker. Or clean up by hand, and cancel the step with 'clusterctl execution cancel \
-        \(execution)'.
+        Start the worker, and check it with 'clusterctl worker list'. Or clean up by hand, and end the \
+        step with \(cancel).
         """
       )
     case .noWorker where detail == "IMPORT":
@@ -132,22 +147,21 @@ extension JobHealth {
       return (
         "\(run) is waiting for a suitable worker",
         """
-        Start a suitable worker, or move \(subject) to another host with 'clusterctl job update \
-        \(step.isEmpty ? job : "JOB") --on HOST'.
+        Start a suitable worker, and check it with 'clusterctl worker list'. Or move \(subject) to another \
+        host with 'clusterctl job update \(step.isEmpty ? job : "JOB") --on HOST'.
         """
       )
     case .waitingTooLong:
       return (
         "\(run) has been waiting to start for more than \(limitText)",
-        inspect + ". Then add worker capacity, or raise the limit that is holding it back."
+        "Find out why with \(inspect). Then add workers, or raise the limit that is holding it back."
       )
     case .paused:
+      let end = stop(of: subject).end
       return (
         "\(run) is being held back by an operator",
-        """
-        Resume the queue or enable the job, or cancel the run with 'clusterctl execution cancel \
-        \(execution)'.
-        """
+        (detail.isEmpty ? "Find out why with \(inspect)" : "End the stop with '\(end)'")
+          + ", or withdraw the run with \(cancel)."
       )
     case .successMissing: return sentencesForMissingSuccess(job: job)
     case .stopped: return sentencesForStop(job: job)
@@ -165,12 +179,24 @@ extension JobHealth {
       return (
         "The job has had no successful run for more than \(limitText)",
         """
-        Check the job's schedule with 'clusterctl job get \(job)', or run the job now with \
+        Check its recent runs with 'clusterctl execution list --job \(job)', or start one now with \
         'clusterctl run \(job)'.
         """
       )
-    case .unspecified, .unrecognized: return ("", "")
+    case .lastRunFailed, .unspecified, .unrecognized: return ("", "")
     }
+  }
+
+  private func raiseLimit(of job: String) -> String {
+    """
+    If this duration is normal, raise the limit with 'clusterctl job update \
+    \(step.isEmpty ? job : "JOB") --notify-longer-than DURATION'.
+    """
+  }
+
+  /// The command that makes up for a run of the schedule `subject`, with that schedule's values.
+  private func runNow(_ job: String) -> String {
+    subject.isEmpty ? "'clusterctl run \(job)'" : "'clusterctl schedule trigger \(job)/\(subject)'"
   }
 
   /// The cluster cannot start, repeat or stop the runs of a watched job, so the advice leads to its host.
@@ -194,8 +220,8 @@ extension JobHealth {
       return (
         usual.what,
         """
-        Check the command on its host. If it is gone, close the run with 'clusterctl execution cancel \
-        \(execution)'. If this duration is normal, raise the job's limit with --notify-longer-than.
+        Look up the run's host with 'clusterctl execution get \(execution)'. If the command is gone from \
+        there, close the run with 'clusterctl execution cancel \(execution)'. \(raiseLimit(of: job))
         """
       )
     case .runsSkipped, .noRecentSuccess, .successMissing: return (usual.what, checkCron)
@@ -207,9 +233,9 @@ extension JobHealth {
 
   private func sentencesForMissingSuccess(job: String) -> (what: String, next: String) {
     let what = "The job was scheduled to run at \(sinceText), but "
-    let runNow = "Run the job now with 'clusterctl run \(job)'."
+    let start = "Start the run now with \(runNow(job))."
     switch WatchdogVerdict.Status(rawValue: detail) {
-    case .cancelled: return (what + "its run was cancelled, and none has succeeded since", runNow)
+    case .cancelled: return (what + "its run was cancelled, and none has succeeded since", start)
     case .unfinished:
       return (
         what + "no run has finished since",
@@ -218,59 +244,61 @@ extension JobHealth {
     default:
       return (
         what + "no run was created",
-        """
-        Look for the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'. \
-        Start the run now with 'clusterctl schedule trigger \(job)/\(subject)'.
-        """
+        start
+          + " Look for the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'."
+      )
+    }
+  }
+
+  /// Describes the stop in `detail`, with the commands that end it and that make it permanent.
+  private func stop(of job: String) -> (what: String, end: String, keep: String) {
+    let schedule = "\(job)/\(subject)"
+    return switch JobStop.Kind(rawValue: detail) {
+    case .schedulePaused:
+      (
+        "The schedule '\(subject)' has been paused", "clusterctl schedule resume \(schedule)",
+        "clusterctl schedule pause \(schedule) --permanent"
+      )
+    case .scheduleDisabled:
+      (
+        "The schedule '\(subject)' has been disabled",
+        "clusterctl schedule update \(schedule) --enable",
+        "clusterctl job update \(job) --notify-ignore-disabled"
+      )
+    case .moduleDisabled:
+      (
+        "The module '\(subject)' has been disabled", "clusterctl module enable \(subject)",
+        "clusterctl module disable \(subject) --permanent"
+      )
+    case .queuePaused:
+      (
+        "The queue '\(subject)' has been paused", "clusterctl queue resume \(subject)",
+        "clusterctl queue pause \(subject) --permanent"
+      )
+    case .hostDrained:
+      (
+        "The host '\(subject)' has been in maintenance",
+        "clusterctl host resume \(AlertReport.argument(subject))",
+        "clusterctl host drain \(AlertReport.argument(subject)) --permanent"
+      )
+    case .frozen: ("A freeze has been in effect", "clusterctl unfreeze \(subject)", "")
+    case .importDisabled:
+      (
+        "The import set '\(subject)' has been disabled",
+        "clusterctl import enable \(AlertReport.argument(subject))",
+        "clusterctl import disable \(AlertReport.argument(subject)) --permanent"
+      )
+    case .jobDisabled, nil:
+      (
+        "The job has been disabled", "clusterctl job enable \(job)",
+        "clusterctl job disable \(job) --permanent"
       )
     }
   }
 
   private func sentencesForStop(job: String) -> (what: String, next: String) {
-    let schedule = "\(job)/\(subject)"
-    let (what, end, keep): (String, String, String) =
-      switch JobStop.Kind(rawValue: detail) {
-      case .schedulePaused:
-        (
-          "The schedule '\(subject)' has been paused", "clusterctl schedule resume \(schedule)",
-          "clusterctl schedule pause \(schedule) --permanent"
-        )
-      case .scheduleDisabled:
-        (
-          "The schedule '\(subject)' has been disabled",
-          "clusterctl schedule update \(schedule) --enable",
-          "clusterctl job update \(job) --notify-ignore-disabled"
-        )
-      case .moduleDisabled:
-        (
-          "The module '\(subject)' has been disabled", "clusterctl module enable \(subject)",
-          "clusterctl module disable \(subject) --permanent"
-        )
-      case .queuePaused:
-        (
-          "The queue '\(subject)' has been paused", "clusterctl queue resume \(subject)",
-          "clusterctl queue pause \(subject) --permanent"
-        )
-      case .hostDrained:
-        (
-          "The host '\(subject)' has been in maintenance",
-          "clusterctl host resume \(AlertReport.argument(subject))",
-          "clusterctl host drain \(AlertReport.argument(subject)) --permanent"
-        )
-      case .frozen: ("A freeze has been in effect", "clusterctl unfreeze \(subject)", "")
-      case .importDisabled:
-        (
-          "The import set '\(subject)' has been disabled",
-          "clusterctl import enable \(AlertReport.argument(subject))",
-          "clusterctl import disable \(AlertReport.argument(subject)) --permanent"
-        )
-      case .jobDisabled, nil:
-        (
-          "The job has been disabled", "clusterctl job enable \(job)",
-          "clusterctl job disable \(job) --permanent"
-        )
-      }
-    let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "run '\(keep)'"
+    let (what, end, keep) = stop(of: job)
+    let advice = keep.isEmpty ? "repeat the freeze with --permanent" : "say so with '\(keep)'"
     let next =
       detail == JobStop.Kind.importDisabled.rawValue
       ? "If cron or systemd runs these jobs, \(advice). Otherwise start them with '\(end)'."
@@ -280,16 +308,17 @@ extension JobHealth {
 
   private func sentencesForSkippedRuns(job: String) -> (what: String, next: String) {
     let runs = count == 1 ? "A scheduled run was" : "\(count) scheduled runs in a row were"
-    let runNow = "Wait for the next run, or start one now with 'clusterctl run \(job)'."
+    let start = "Wait for the next run, or start one now with \(runNow(job))."
     let next =
       execution.isEmpty
-      ? runNow + " If runs always take this long, schedule the job less often."
+      ? start + " If runs always take this long, schedule the job less often."
       : "Inspect the blocking run with 'clusterctl execution get \(execution)'. "
         + (host.isEmpty ? "Fix the reason why it is waiting, or" : "If it is hanging,")
         + " cancel it with 'clusterctl execution cancel \(execution)'."
     switch detail {
     case "MISSED":
-      let check = "Check whether the job has caught up with 'clusterctl job get \(job)'."
+      let check =
+        "Check whether the job has caught up with 'clusterctl execution list --job \(job)'."
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":
       let list = "'clusterctl event list --system --name listener.stopped'"
@@ -300,7 +329,7 @@ extension JobHealth {
     case "QUEUE_FULL":
       return (
         "\(runs) skipped because the queue was full",
-        "Use 'clusterctl queue list' to see why the queue is full. " + runNow
+        "See why the queue is full with 'clusterctl queue list'. " + start
       )
     case "REPLACED": return ("\(runs) replaced by a newer run before finishing", next)
     case "WAITING": return ("\(runs) delayed by an earlier run", next)
@@ -313,8 +342,9 @@ extension JobHealth {
     return (
       "The job has left out the host \(hosts) had been away for too long",
       """
-      Start the host's worker, and run the job with 'clusterctl run \(job)'. If the host is permanently \
-      gone, remove it with 'clusterctl host forget \(host)'.
+      Check the host with 'clusterctl host get \(AlertReport.argument(host))', start its worker, and \
+      then run the job. If the host is permanently gone, remove it with 'clusterctl host forget \
+      \(AlertReport.argument(host))'.
       """
     )
   }

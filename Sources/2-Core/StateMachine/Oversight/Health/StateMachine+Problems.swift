@@ -70,10 +70,12 @@ extension StateMachine {
       let other = misses.isRecentlyOverdue ? index.flatMap { occupant(of: $0)?.id } : nil
       let slot = other.flatMap(firstLiveSlot(under:))
       let blocking = slot.map { executions[$0].id }
+      let name = version.follows(.missesNameSchedule) ? index.map { schedules[$0].name } : nil
       found.append(
         JobProblem(
           reason: .runsSkipped, since: misses.since, execution: blocking ?? .none,
-          count: misses.count, detail: misses.cause.name, host: slot.map(hostLabel(of:)) ?? ""))
+          count: misses.count, detail: misses.cause.name, host: slot.map(hostLabel(of:)) ?? "",
+          subject: name ?? ""))
     }
     if !version.follows(.watchdog), let limit = ownNotifyPolicy(of: job)?.successWithin,
       let since = successExpectedSince(of: job, within: limit, at: now)

@@ -23,4 +23,10 @@ extension StateMachine {
     output.put(Keys.key(.deadLetter, failed.id), letter.encoded())
     return true
   }
+
+  /// Discards a dead letter at a user's request.
+  mutating func dismiss(_ id: RecordID, _ output: inout ApplyOutput) {
+    guard discard(id, &output), version.follows(.markedDismissals) else { return }
+    output.put(Keys.key(.requeued, id), RequeueLink.dismissal)
+  }
 }

@@ -149,7 +149,7 @@ enum ExecutionReads {
     let ended = try finished(id, found)
     var attempts = found.count > 1 ? attempts(found[1]) : []
     if ended.last.number > 0 { attempts.append(Rendering.attempt(ended.last)) }
-    let requeued = found.count > 2 ? found[2].first.flatMap { RequeueLink.decode($0.value) } : nil
+    let link = found.count > 2 ? found[2].first?.value : nil
     let (known, isDeadLetter) = (attempts, found.count > 3 && !found[3].isEmpty)
     return .read(
       [
@@ -175,7 +175,8 @@ enum ExecutionReads {
         if ended.result == nil, let result = found[2].first { execution.result = result.value }
         if !withPayload { execution.result = [] }
         (execution.attempts, execution.deadLetter) = (known, isDeadLetter)
-        execution.requeuedAs = requeued?.text ?? ""
+        execution.requeuedAs = link.flatMap(RequeueLink.decode)?.text ?? ""
+        execution.dismissed = link == RequeueLink.dismissal
         guard withPayload, let owner else { return .answer(execution.encoded()) }
         return .read(
           [.get(Keys.key(.payload, owner))],

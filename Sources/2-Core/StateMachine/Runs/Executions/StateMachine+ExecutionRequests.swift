@@ -203,7 +203,7 @@ extension StateMachine {
       guard deadLetters.job(of: id) != nil else { throw .notFound(.deadLetter, name: text) }
       found.append(id)
     }
-    if !request.validateOnly { for id in found { discard(id, &output) } }
+    if !request.validateOnly { for id in found { dismiss(id, &output) } }
     var operation = Operation(kind: .discard, state: request.validateOnly ? .dryRun : .succeeded)
     operation.total = UInt64(found.count)
     operation.done = request.validateOnly ? 0 : UInt64(found.count)

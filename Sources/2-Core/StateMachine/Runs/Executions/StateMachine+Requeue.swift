@@ -146,6 +146,9 @@ extension NewExecution {
 
 /// The link from an execution to the execution that was created by requeuing it.
 enum RequeueLink {
+  /// The record of an execution that somebody has dismissed instead. It decodes as no link.
+  static let dismissal: Bytes = [2]
+
   static func encode(_ id: RecordID) -> Bytes {
     var record = RecordWriter(capacity: 12)
     record.byte(1)

@@ -106,7 +106,7 @@ extension StateMachine {
       guard let job = deadLetters.job(of: id), mayChange(job: job, operation) else {
         return .notFound(.deadLetter, name: id.text)
       }
-      discard(id, &output)
+      dismiss(id, &output)
       operation.done += 1
       return nil
     }

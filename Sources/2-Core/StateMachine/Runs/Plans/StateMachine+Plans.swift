@@ -30,17 +30,40 @@ extension StateMachine {
     var machine = self
     machine.time = now
     do throws(Refusal) {
+      var (request, plan) = (request, RunPlan())
+      let schedule = try schedule(previewedBy: &request, visibility)
       let new = try machine.addRun(of: request, visibility)
-      var plan = machine.runPlan(of: machine.plannedPart(of: new, below: .none), visibility)
-      plan.fingerprint = ""
-      plan.warnings += machine.resolveFlow(of: new).options.target?.warnings ?? []
-      if let asked = request.request {
-        plan.warnings += machine.warnings(aboutOptionsOf: asked, job: new.job)
+      if request.requeue.isEmpty {
+        plan = machine.runPlan(of: machine.plannedPart(of: new, below: .none), visibility)
+        plan.fingerprint = ""
+        plan.warnings += machine.resolveFlow(of: new).options.target?.warnings ?? []
+        if let asked = request.request {
+          plan.warnings += machine.warnings(aboutOptionsOf: asked, job: new.job)
+        }
       }
+      plan.codedWarnings += machine.warnings(
+        aboutStarting: new.job, of: schedule?.id, repeating: RecordID(text: request.requeue))
       return .answer(plan.encoded())
     } catch {
       return .refused(error)
     }
+  }
+
+  /// Returns the request's schedule, and completes the request from it. The schedule of a requeued run
+  /// may have been deleted.
+  private func schedule(previewedBy request: inout PreviewRunRequest, _ visibility: Visibility)
+    throws(Refusal) -> ScheduleState?
+  {
+    guard request.requeue.isEmpty else { return schedule(named: request.schedule) }
+    guard !request.schedule.isEmpty else { return nil }
+    guard shows(schedule: request.schedule, to: visibility) else {
+      throw .notFound(.schedule, name: request.schedule)
+    }
+    let index = try scheduleIndex(request.schedule)
+    let (stored, given) = (Rendering.schedule(self, index), request.request?.payload ?? [])
+    request.request = EnqueueRequest(
+      job: stored.job, payload: given.isEmpty ? stored.payload : given, queue: stored.queue)
+    return schedules[index]
   }
 
   private mutating func addRun(of preview: PreviewRunRequest, _ visibility: Visibility)

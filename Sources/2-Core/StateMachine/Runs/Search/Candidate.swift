@@ -37,6 +37,7 @@ struct Candidate: Sendable {
   private(set) var approval: ApprovalState.Decision?
   private(set) var isDeadLetter = false
   private(set) var requeuedAs: RecordID?
+  private(set) var isDismissed = false
   /// The hosts on which a fleet run has failed. It is empty if the run stopped before it had reached
   /// every host, because such a rollout can only continue as a whole.
   private(set) var failedHosts: [String] = []
@@ -115,7 +116,9 @@ struct Candidate: Sendable {
       case .finished?: if let ended = FinishedExecution(record.value) { set(ended) }
       case .creation?: if let new = NewExecutionRecord(job: job, id: id, record.value) { set(new) }
       case .deadLetter?: isDeadLetter = true
-      case .requeued?: requeuedAs = RequeueLink.decode(record.value)
+      case .requeued?:
+        requeuedAs = RequeueLink.decode(record.value)
+        isDismissed = record.value == RequeueLink.dismissal
       case .flowArchive?:
         guard let members = FlowArchive.decode(record.value),
           members.allSatisfy({ $0.kind == .hosts && $0.status == .ended })

@@ -4,7 +4,7 @@ import Units
 /// The fields that an execution filter may use.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
-    parent, approval, host, worker, backfill, creator, label
+    parent, approval, host, worker, backfill, creator, dismissed, label
 
   /// The fields in the order of the cases, so that a term's index in this list is the case's raw
   /// value.
@@ -13,7 +13,7 @@ enum ExecutionField: Int, CaseIterable {
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
     .init("end_time", .time), .init("error", .prose), "module", "parent",
     .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "host", "worker",
-    "backfill", "creator", "labels.",
+    "backfill", "creator", .init("dismissed", .flag), "labels.",
   ]
 
   /// The records that contain the field's value.
@@ -23,6 +23,7 @@ enum ExecutionField: Int, CaseIterable {
     case .job, .queue, .schedule, .parent, .backfill, .creator, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
+    case .dismissed: .requeueLink
     case .module: []
     }
   }
@@ -131,6 +132,7 @@ struct ExecutionFilter: Sendable {
     case .host where !state.isTerminal && state != .running: .text("")
     case .worker where !state.isTerminal && state != .running: .text("")
     case .deadLetter where state != .failed && state != .timeout: .flag(false)
+    case .dismissed where state != .failed && state != .timeout: .flag(false)
     default: .unknown
     }
   }
@@ -226,6 +228,7 @@ struct ExecutionFilter: Sendable {
       // Use the dead letter record, because the execution's own record does not show whether it was
       // requeued or discarded.
       case .deadLetter: execution.parts.contains(.deadLetter) ? .flag(execution.isDeadLetter) : nil
+      case .dismissed: execution.parts.contains(.requeueLink) ? .flag(execution.isDismissed) : nil
       case .createTime: execution.created.map { .time($0) }
       case .endTime: execution.ended.map { .time($0.ended) }
       case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }

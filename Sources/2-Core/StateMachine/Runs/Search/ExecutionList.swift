@@ -55,7 +55,9 @@ struct ExecutionList: Sendable {
     }
     if let ended = execution.ended { Rendering.fill(&message, ended) }
     message.deadLetter = execution.ended != nil && execution.isDeadLetter
-    message.requeuedAs = execution.requeuedAs?.text ?? ""
+    (message.requeuedAs, message.dismissed) = (
+      execution.requeuedAs?.text ?? "", execution.isDismissed
+    )
     if let rename = visibility.renamed.latest[execution.job] { message.job = rename.new }
     if visibility.isLimited || !visibility.renamed.latest.isEmpty {
       message = visibility.view(of: message)

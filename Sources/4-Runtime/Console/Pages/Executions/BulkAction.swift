@@ -41,20 +41,32 @@ enum BulkAction: String, CaseIterable, Sendable {
 
   func matching(_ context: RequestContext) async throws -> Form {
     var form = form(
-      [Field("filter", "Filter").required], context,
+      [Field("filter", "Filter").required] + (self == .requeue ? [Self.dismissedField] : []),
+      context,
       back: .executions(where: context.input["filter"]))
     if self == .requeue {
       form.about +=
         " It skips one-off commands, parts of flows, and executions that already have a rerun."
     }
-    let typed = TypedSearch(form["filter"]).filter()
+    var (typed, skipped) = (TypedSearch(form["filter"]).filter(), HTML())
+    let includesDismissed = form.values.flag(Self.dismissedField.name)
+    // A leader of a release before 0.6.0 does not know this field.
+    if self == .requeue, !typed.isEmpty, !includesDismissed,
+      case let some = Selection(filter: FilterText.all([typed, "dismissed = true"])),
+      let count = try? await start(some, form.values, isDryRun: true, context), count.total > 0
+    {
+      typed = FilterText.all([typed, "dismissed = false"])
+      skipped =
+        "<li>\(if: count.counting, "at least ")\(count.total.grouped) dismissed (skipped)</li>"
+    }
     // An empty filter must stay empty, so that the node rejects it.
     let spares = self == .requeue && leavesOut(.completed, form.values) && !typed.isEmpty
     let filter = FilterText.all([typed, spares ? "state != COMPLETED" : ""])
-    form.command = command([], form.values).option("filter", filter)
+    form.command = command([], form.values).flag("include-dismissed", if: includesDismissed)
+      .option("filter", filter)
     try await form.tryOut(context) { values in
       let total = try await start(Selection(filter: filter), values, isDryRun: true, context)
-      var parts: [HTML] = []
+      var parts = [skipped]
       var rest = total.total
       for state in states where rest > 0 && !total.counting || leavesOut(state, values) {
         let selection = Selection(filter: FilterText.all([typed, "state = " + state.word]))
@@ -62,12 +74,15 @@ enum BulkAction: String, CaseIterable, Sendable {
         rest -= min(rest, count.total)
         parts.append(part(count, state, values))
       }
-      guard self == .requeue,
-        let flows = try? await context.executions(filter, maximum: 100).requeuedFlows,
-        let plans = try? await context.requeuePreview(request(flows, values), skipsRequeued: true),
-        !plans.isEmpty
-      else { return summary(total, parts) }
-      return "\(summary(total, parts))<p>The flows among the newest 100 matches:</p>\(plans)"
+      guard self == .requeue, let newest = try? await context.executions(filter, maximum: 100)
+      else {
+        return summary(total, parts)
+      }
+      let jobs = await byJob(newest.executions.requeuedByJob, context)
+      let scope: HTML = newest.nextPageToken.isEmpty ? "" : "<p>Among the newest 100 matches:</p>"
+      guard let flows = newest.requeuedFlows else { return summary(total, parts) + scope + jobs }
+      let plans = try? await context.requeuePreview(request(flows, values), skipsRequeued: true)
+      return "\(summary(total, parts))\(scope)\(jobs)\(plans)"
     }
     return form.submits(title) { values in
       let operation = try await start(Selection(filter: filter), values, isDryRun: false, context)
@@ -115,7 +130,8 @@ enum BulkAction: String, CaseIterable, Sendable {
         table.add(one.id, [one.badge, .text(one.job), .line(.execution(one.id), one.indexInFlow)])
       }
       let plans: HTML = hasFlows ? try await context.requeuePreview(request(selection, values)) : ""
-      return summary(total, parts) + (table.isEmpty ? "" : table.html) + plans
+      let jobs: HTML = self == .requeue ? await byJob(chosen.byJob, context) : ""
+      return summary(total, parts) + jobs + (table.isEmpty ? "" : table.html) + plans
     }
     return form.submits(title) { [found] values in
       guard !selection.ids.isEmpty else {
@@ -134,6 +150,21 @@ enum BulkAction: String, CaseIterable, Sendable {
         outcome($0.count)
       }
     }
+  }
+
+  private static let dismissedField = Field("dismissed", "Include dismissed failures", .checkbox)
+
+  /// Returns each job's number of reruns, with the node's warnings about its newest one.
+  private func byJob(_ jobs: [[Execution]], _ context: RequestContext) async -> HTML {
+    var table = Table("jobs", ["Job", "Reruns", .init("Warnings", .wide)])
+    for runs in jobs {
+      let newest = PreviewRunRequest(requeue: runs.map(\.id).max() ?? "")
+      let warnings = await context.situation(of: newest).startWarnings.map {
+        "<p>\($0.html)</p>" as HTML
+      }
+      table.add(runs[0].job, [.job(runs[0].job), .text(runs.count.grouped), HTML(warnings)])
+    }
+    return table.isEmpty ? "" : table.html
   }
 
   private func form(_ fields: [Field], _ context: RequestContext, back: Link) -> Form {
@@ -160,8 +191,8 @@ enum BulkAction: String, CaseIterable, Sendable {
         """
       case .discard:
         """
-        The failures are acknowledged and removed from the overview. The executions stay in the \
-        history.
+        Dismiss a failure if nobody has to run it again. It stays in the history. A job whose last \
+        run failed stays failing, and its incident stays open, until a run succeeds.
         """
       }
     return form

@@ -10,18 +10,23 @@ enum ExecutionForms {
     let input = PayloadInput(
       schema: try await context.payloadSchema(ofJob: execution.job), stored: execution.payload,
       passwords: passwords, context)
-    var fields = input.fields + [ExecutionDefinition.keepField, SeenReruns.field([execution])]
+    let overlap = try await OverlapCheck(PreviewRunRequest(requeue: execution.id), context)
     let parts = StepChoices(
       try await context.members(
         of: execution.id, depth: 0, maxPages: execution.children > 0 ? 2 : 0),
       context.input)
-    fields += parts.fields
+    let options = (input.fields + [ExecutionDefinition.keepField]).map { field in
+      var field = field.under("Change the values or the version")
+      field.opensGroup = !context.input["as"].isEmpty
+      return field
+    }
+    let fields = overlap.fields + parts.fields + options + [SeenReruns.field([execution])]
     var form = Form("Run \(execution.job) again", fields, context, back: .execution(execution.id))
     let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
-      Creates a new execution with a full set of retries. Execution \
-      \(HTML.execution(execution.id)) is not \
-      changed.\(if: !earlier.isEmpty, " <b>It was already run again as \(earlier), whose work would be repeated.</b>")\(if: input.fields.isEmpty, " The payload cannot be edited here, because it is too large or binary.")
+      Repeats the run of \(HTML.exactTime(execution.createTime ?? .epoch)) \
+      (\(HTML.execution(execution.id))) as a new execution, with a full set of \
+      retries.\(if: !earlier.isEmpty, " <b>It was already run again as \(earlier), whose work would be repeated.</b>")\(if: input.fields.isEmpty, " The payload cannot be edited here, because it is too large or binary.")
       """
     form.about = .line(form.about, input.link)
     let edited = input.shown(form.values)
@@ -29,7 +34,6 @@ enum ExecutionForms {
     if !edited.isEmpty, let before = Payload(passwords.hiding(in: execution.payload)).text {
       difference = Payload.difference(from: before, to: Payload(Bytes(edited.utf8)).text ?? "")
     }
-    form.preview = difference
     form.command =
       CLICommand("execution requeue", execution.id).option("payload", edited)
       .flag("keep-definition", if: form.values.flag("keep_definition"))
@@ -44,14 +48,17 @@ enum ExecutionForms {
       if !request.payload.isEmpty { request.contentType = execution.contentType }
       return request
     }
-    if execution.mayHaveParts {
-      try await form.tryOut(context) { values in
-        let plans = try await context.requeuePreview(makeRequest(values.restoringPasswords()))
-        return difference + plans
-      }
+    try await form.tryOut(context) { values in
+      let payload = (try? input.replacement(values.restoringPasswords())) ?? []
+      let preview = await context.situation(
+        of: PreviewRunRequest(request: EnqueueRequest(payload: payload), requeue: execution.id))
+      guard execution.mayHaveParts else { return preview.situation + difference }
+      let plans = try await context.requeuePreview(makeRequest(values.restoringPasswords()))
+      return preview.situation + difference + plans
     }
     return form.submits("Run again") { values in
-      try await SeenReruns.requeue(makeRequest(values), of: [execution], context) {
+      try overlap.check(values)
+      return try await SeenReruns.requeue(makeRequest(values), of: [execution], context) {
         .done("Started a new execution.", at: .execution($0.first?.requeuedAs ?? execution.id))
       }
     }

@@ -19,9 +19,12 @@ enum JobForms {
     let target = JobRow.target
     let folded =
       options.map { $0.under("Priority, labels and hosts") } + target.map { $0.field(job) }
-    var form = Form("Run \(job.name)", input.fields + force + folded, context, back: job.link)
+    let overlap = try await OverlapCheck(
+      PreviewRunRequest(request: EnqueueRequest(job: job.name)), context)
+    var form = Form(
+      "Run \(job.name)", overlap.fields + input.fields + force + folded, context, back: job.link)
     form.about = .line(.excerpt(job.description, bytes: 1_000), job.target?.html, input.link)
-    /// The plan does not depend on the payload, which may still be incomplete.
+    /// The preview does without a payload that is still incomplete.
     @Sendable func planned(_ values: FormValues) throws(Failure) -> EnqueueRequest {
       let on = HostSelector.text([values.text("placement.required")])
       let hosts = try target.read(values, into: job).target
@@ -29,7 +32,7 @@ enum JobForms {
         throw .field("target", .fieldInvalid, "enter one, all or a number")
       }
       return EnqueueRequest(
-        job: job.name,
+        job: job.name, payload: (try? input.payload(values)) ?? [],
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,
         placement: on.isEmpty ? nil : Placement(required: on),
         target: hosts == job.target ? nil : hosts)
@@ -49,9 +52,10 @@ enum JobForms {
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
       .flag("force", if: shown.force)
     try await form.tryOut(context) {
-      try await context.preview(PreviewRunRequest(request: planned($0)))
+      try await context.preview(PreviewRunRequest(request: planned($0.restoringPasswords())))
     }
     return form.submits("Run") { values in
+      try overlap.check(values)
       let execution: Execution = try await context.write(
         Methods.JobService.executeJob, request(values))
       return .done(execution.disposition.notice, at: .execution(execution.id))

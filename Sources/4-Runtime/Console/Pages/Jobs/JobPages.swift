@@ -34,12 +34,23 @@ enum JobPages {
     let recent = Array(stored.executions.prefix(10))
     // A team's operators could otherwise evade an approval rule by creating the job again.
     let remover: Access.Role = job.approval == nil ? rights.managerRole : .admin
+    let next = job.health?.button(summary, context, isMain: true) ?? ""
+    let isRunNext = job.health?.nextCommand == "clusterctl run \(job.name)"
+    let isUnhealthy = job.health?.isUnhealthy == true
+    let run = rights.button("Run…", job.link / "run", isMain: !isUnhealthy)
+    let enable = rights.button(
+      "Enable…", (job.link / "enable").with(Form.backName, context.here.text), isMain: !isUnhealthy)
+    let isEnableNext = job.health?.nextCommand == "clusterctl job enable \(job.name)"
     let actions = [
-      job.isEnabled && !job.watched ? rights.button("Run…", job.link / "run", isMain: true) : "",
-      rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
-      job.watched ? "" : rights.button("Rename…", job.link / "rename"),
+      next, !job.isEnabled ? (isEnableNext ? "" : enable) : job.watched || isRunNext ? "" : run,
+      rights.button("Edit…", job.link / "edit"),
+    ]
+    let menu = [
+      rights.button("Search logs", Link("logs").with("job", job.name), for: .viewer),
       rights.button("Versions", job.link / "versions", for: .viewer),
       rights.button("Export", job.link / "export", for: .viewer),
+      rights.button("Copy…", job.link / "copy"),
+      job.watched ? "" : rights.button("Rename…", job.link / "rename"),
       IncidentPages.silenceButton(job: job.name, rights),
       job.isEnabled ? rights.button("Disable…", job.link / "disable") : "",
       rights.button("Delete…", job.link / "delete", for: remover),
@@ -52,7 +63,7 @@ enum JobPages {
     return Page(
       job.name,
       [
-        .heading(.text(job.name), about: about, actions: actions),
+        .heading(.text(job.name), about: about, actions: actions, menu: menu),
         try await alerts(job, summary, context),
         try await IncidentPages.callouts(job: job.name, context),
         context.callouts(job.codedWarnings), statistics(job, summary),
@@ -84,23 +95,20 @@ enum JobPages {
     if !job.isEnabled {
       callouts += .callout(
         .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
-        actions: context.over(job).formButton("Enable…", job.link / "enable")
-          + context.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
+        actions: context.over(job).permanenceButton(job.disabled, form: job.link / "disable"))
     }
     if let slowdown = summary.slowdown {
       callouts += .callout(.warning, "<b>This job has become much slower.</b> \(slowdown)")
     }
     guard let health = job.health, health.isUnhealthy else { return callouts }
     let execution = try await context.executionIfStored(health.execution)
-    // The heading already has Run, and the callout above has Enable.
-    let hasActions = job.isEnabled && (execution?.state.hasEnded == false || health.isStop)
     callouts += .callout(
       health.look,
       .line(
         headline(health.state, since: health.sinceTime),
         health.explanation(
-          .line(health.details(of: execution), execution.map { .execution($0.id) }))),
-      actions: hasActions ? health.actions(summary, execution, context) : "")
+          .line(health.details(of: execution), execution.map { .execution($0.id) }), summary,
+          context)))
     // The health describes only the most urgent problem.
     guard health.state != .failing, let since = summary.failingSince else { return callouts }
     let last = try await context.executionIfStored(job.lastFailure?.execution)
@@ -137,19 +145,15 @@ enum JobPages {
   private static func statistics(_ job: Job, _ summary: JobSummary) -> HTML {
     let dead = HTML.count(summary.deadLetters, .executions(where: summary.deadLetterFilter))
     let facts = HTML.facts([
-      ("Health", job.health?.badge), ("Last outcome", outcome(job)),
-      ("Last success", ended(job.lastSuccess)),
-      ("Last failure", ended(job.lastFailure)),
+      // The callout above describes an unhealthy job and its last failure.
+      ("Health", job.health?.isUnhealthy == true ? nil : job.health?.badge),
+      ("Last success", job.lastSuccess == nil ? .muted("none yet") : ended(job.lastSuccess)),
+      ("Last failure", summary.failingSince == nil ? ended(job.lastFailure) : nil),
       ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
       ("Typical duration", .duration(job.usualDuration)), ("Active", summary.liveCounts),
-      ("Unacknowledged failures", summary.deadLetters == 0 ? nil : dead),
+      ("Unresolved failures", summary.deadLetters == 0 ? nil : dead),
     ])
     return #"<div class="figures">\#(facts)</div>"#
-  }
-
-  private static func outcome(_ job: Job) -> HTML {
-    guard job.lastState != .unspecified else { return .muted("none yet") }
-    return .link(markup: Badge.html(job.lastState), .execution(job.lastExecution))
   }
 
   private static func ended(_ execution: EndedExecution?) -> HTML {

@@ -44,7 +44,7 @@ extension JobSummary {
 
   var deadLetterLink: HTML {
     deadLetters == 0
-      ? "" : .link(deadLetters.of("unacknowledged failure"), .executions(where: deadLetterFilter))
+      ? "" : .link(deadLetters.of("unresolved failure"), .executions(where: deadLetterFilter))
   }
 
   func rights(_ context: RequestContext) -> RequestContext {

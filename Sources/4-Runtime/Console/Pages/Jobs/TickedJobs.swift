@@ -1,3 +1,4 @@
+import Client
 import Gateway
 import Messages
 
@@ -13,7 +14,7 @@ enum TickedJobs: String, CaseIterable {
 
   private var about: HTML {
     switch self {
-    case .run: "Each job runs once, without a payload."
+    case .run: "Each job runs once, with the defaults of its parameters."
     case .enable: "The jobs' schedules become active again, and their waiting executions start."
     case .disable:
       """
@@ -33,13 +34,20 @@ enum TickedJobs: String, CaseIterable {
     }
     var (table, fit) = (Table("ticked", ["Job", .init("Result", .wide)]), [String]())
     for name in names where context.purpose != .submit {
-      let obstacle = try await obstacle(name, context)
+      var (obstacle, plan) = (try await obstacle(name, context), RunPlan())
+      if self == .run, obstacle == nil {
+        plan = await context.situation(of: PreviewRunRequest(request: EnqueueRequest(job: name)))
+        if plan.hasWarning(.runOverlaps) { obstacle = "another run is in progress" }
+      }
       if obstacle == nil { fit.append(name) }
+      let values = plan.values.map { HTML.code("\($0.name)=\($0.value)") }
+      let notes = plan.startWarnings.map { "<p>\($0.html)</p>" as HTML }
       table.add(
         name,
         [
           .excerpt(name),
-          obstacle.map { "\(Badge.html("SKIPPED", .warning)) \($0)" } ?? "will be \(participle)",
+          obstacle.map { "\(Badge.html("SKIPPED", .warning)) \($0)" }
+            ?? "will be \(participle) \(HTML(values, separator: " "))\(notes)",
         ])
     }
     // The action applies to exactly the jobs that the form listed, even if other jobs have become

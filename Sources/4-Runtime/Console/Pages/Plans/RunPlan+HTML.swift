@@ -1,3 +1,4 @@
+import Client
 import Messages
 import Units
 
@@ -5,7 +6,7 @@ import Units
 extension RunPlan {
   /// - Parameter jobs: the definitions that the parts run, by the parts' paths.
   func html(jobs: [String: Job] = [:]) -> HTML {
-    guard let run = parts.first else { return "" }
+    guard let run = parts.first else { return situation }
     let changes = overrides.map { change -> (String, HTML?) in
       let before: HTML = change.before.isEmpty ? "" : "(the job has: \(change.before))"
       return (Self.label(ofOverride: change.field), "<b>\(change.after)</b> \(HTML.muted(before))")
@@ -14,7 +15,8 @@ extension RunPlan {
     let hosts = parts.flatMap { part in
       part.omittedHosts.map { (part.path.isEmpty ? "" : "step '\(part.path)': ") + $0.inWords }
     }
-    var html = HTML.warnings(warnings + hosts + omitted)
+    let others = codedWarnings.filter { $0.code == .unspecified }.map(\.message)
+    var html = HTML.warnings(others + hosts + omitted) + situation
     if !changes.isEmpty { html += .section("Changed for this run", .facts(changes)) }
     html += .section("What runs", command(of: run) + facts(of: run, jobs[run.path]))
     guard parts.count > 1 else { return html }
@@ -27,6 +29,15 @@ extension RunPlan {
     let hasSteps = parts.dropFirst().contains { !$0.path.hasPrefix("#") }
     let title = !hasSteps ? "Children" : run.target == nil ? "Steps" : "Steps on each host"
     return html + .section(title, "<ol>\(rows)</ol>")
+  }
+
+  /// What else has happened to the job, and the values that the run receives.
+  var situation: HTML {
+    let values = values.map { value -> (String, HTML?) in
+      (value.name, "\(HTML.code(value.value)) \(HTML.muted(.text(value.origin)))")
+    }
+    return HTML(startWarnings.map { .callout(.warning, $0.html) })
+      + .section("Values", .facts(values))
   }
 
   private static func label(ofOverride field: String) -> String {
@@ -65,7 +76,16 @@ extension RunPlan {
   }
 }
 
+extension Warning {
+  var html: HTML { .linkingCommands(in: message.prefix(1).uppercased() + message.dropFirst()) }
+}
+
 extension RequestContext {
+  /// Returns an empty plan if the request has no preview. Its own call then says what is wrong.
+  func situation(of request: PreviewRunRequest) async -> RunPlan {
+    (try? await readIfServed(Methods.ExecutionService.previewRun, request)) ?? RunPlan()
+  }
+
   /// Returns the plan of a request, or nothing if the cluster cannot preview runs yet.
   func preview(_ request: PreviewRunRequest) async throws -> HTML {
     let plan: RunPlan? = try await readIfServed(Methods.ExecutionService.previewRun, request)

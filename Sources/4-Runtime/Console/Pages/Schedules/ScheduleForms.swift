@@ -55,19 +55,19 @@ enum ScheduleForms {
     let stored = try await context.schedule()
     let schema = try await context.payloadSchema(ofJob: stored.job)
     let input = PayloadInput(schema: schema, stored: stored.payload, context)
-    let anyway = Field("anyway", "Run even if the previous run is still active", .checkbox)
-    var form = form("Run", input.fields + [anyway], context)
+    let overlap = try await OverlapCheck(PreviewRunRequest(schedule: stored.id), context)
+    var form = form("Run", input.fields + [OverlapCheck.field], context)
     form.about = .line(
       "Runs the job once. The schedule and its values are not changed.", input.link)
     form.command = CLICommand("schedule trigger", context.schedulePath)
       .option("payload", input.shown(form.values))
       .option("overlap", form.values.flag("anyway") ? "allow" : "")
-    try await form.tryOut(context) { _ in
-      let run = EnqueueRequest(job: stored.job, queue: stored.queue)
-      return "<p>The schedule has \(stored.liveExecutions.of("active run")).</p>"
-        + (try await context.preview(PreviewRunRequest(request: run)))
+    try await form.tryOut(context) { values in
+      let run = EnqueueRequest(payload: (try? input.replacement(values.restoringPasswords())) ?? [])
+      return try await context.preview(PreviewRunRequest(request: run, schedule: stored.id))
     }
     return form.submits("Run now") { values in
+      try overlap.check(values)
       let answer: TriggerScheduleResponse = try await context.write(
         Methods.ScheduleService.triggerSchedule,
         TriggerScheduleRequest(
@@ -140,17 +140,12 @@ enum ScheduleForms {
       Runs the job for each scheduled time in a past range, one after the other, whether or not \
       it ran at that time.
       """
-    let stored = try await context.schedule()
-    let payload = Payload(try await context.passwords(ofJob: stored.job).hiding(in: stored.payload))
-    if !stored.payload.isEmpty {
-      form.about += " Each run receives the schedule's values: \(payload.excerpt)"
-    }
     let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
     form.command = CLICommand("schedule backfill", context.schedulePath).option("from", times[0])
       .option(
         "until", times[1]
       ).flag("stop-on-failure", if: form.values.flag(stopField.name))
-    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) {
+    return try await backfill(form, context) {
       values, isDryRun in
       let range = TimeRange(
         startTime: try values.moment("range.start_time"),
@@ -171,7 +166,7 @@ enum ScheduleForms {
     form.about = "Runs the job for each scheduled time that was skipped, one after the other."
     form.command = CLICommand("schedule backfill", context.schedulePath).option("skip", skip)
       .flag("stop-on-failure", if: form.values.flag(stopField.name))
-    return try await BulkForms.counted(form, "Run", of: "scheduled run", context) {
+    return try await backfill(form, context) {
       values, isDryRun in
       try await context.write(
         Methods.ScheduleService.backfillSchedule,
@@ -179,6 +174,16 @@ enum ScheduleForms {
           schedule: context.schedulePath, validateOnly: isDryRun, skip: skip,
           stopOnFailure: values.flag(stopField.name)))
     }
+  }
+
+  private static func backfill(
+    _ form: Form, _ context: RequestContext,
+    _ start: @escaping @Sendable (FormValues, _ isDryRun: Bool) async throws -> Operation
+  ) async throws -> Form {
+    var form = try await BulkForms.counted(form, "Run", of: "scheduled run", context, start)
+    let plan = await context.situation(of: PreviewRunRequest(schedule: context.schedulePath))
+    form.preview = form.preview.map { $0 + plan.situation }
+    return form
   }
 
   static func delete(_ context: RequestContext) async throws -> Form {

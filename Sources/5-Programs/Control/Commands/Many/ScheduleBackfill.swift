@@ -55,6 +55,9 @@ struct ScheduleBackfill: ClusterCommand {
     let stored: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
     let (range, words) = try await range(of: stored, on: cluster)
+    let values = PlanText.values(
+      try await cluster.warn(before: PreviewRunRequest(schedule: stored.id)))
+    if !values.isEmpty { Terminal.printError(values.joined(separator: "\n")) }
     try await options.perform(on: cluster, nil) {
       "run \(stored.job) for \($0) of schedule \(stored.name), \(words)"
     } start: { _, validateOnly in

@@ -1,3 +1,4 @@
+internal import Client
 internal import Messages
 internal import Units
 
@@ -26,7 +27,7 @@ enum PlanText {
       plan.overrides.map {
         "\($0.field): \($0.after)" + ($0.before.isEmpty ? "" : " (the job has: \($0.before))")
       })
-    if let execution { lines += field("values", ParameterFlags.lines(of: execution)) }
+    lines += execution.map { field("values", ParameterFlags.lines(of: $0)) } ?? values(plan)
     if let execution, !execution.payload.isEmpty {
       let text = JSONLine.payload(execution.payload)
       let rest = "the whole payload is in 'clusterctl execution get \(execution.id) -o json'"
@@ -36,6 +37,10 @@ enum PlanText {
           + (text.count > maxPayloadCharacters ? [rest] : []))
     }
     return lines + field("note", details.notes) + field("warning", plan.warnings)
+  }
+
+  static func values(_ plan: RunPlan) -> [String] {
+    field("values", plan.values.map { "\($0.name)=\($0.value) (\($0.origin))" })
   }
 
   private static func fields(
@@ -88,6 +93,20 @@ extension Cluster {
     {
       // A runner may validate a request, but may not see the commands in its plan.
       return nil
+    }
+  }
+
+  /// Prints the node's warnings about a run that is about to start, and returns its preview. A request
+  /// that has no preview is left for its own call to reject.
+  @discardableResult
+  func warn(before request: PreviewRunRequest, lead: String = "") async throws -> RunPlan {
+    guard output == .table else { return RunPlan() }
+    do {
+      let plan: RunPlan = try await read(Methods.ExecutionService.previewRun, request)
+      Terminal.warn(plan.startWarnings.map { lead + LogText.printable($0.message) })
+      return plan
+    } catch let problem as Problem where problem.status != .noLeader {
+      return RunPlan()
     }
   }
 }

@@ -7044,7 +7044,7 @@ const ProtobufCEnumDescriptor carillon__v1__run_plan__value__source__descriptor 
   carillon__v1__run_plan__value__source__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__run_plan__value__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__run_plan__value__field_descriptors[3] =
 {
   {
     "name",
@@ -7082,21 +7082,8 @@ static const ProtobufCFieldDescriptor carillon__v1__run_plan__value__field_descr
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
-  {
-    "alternatives",
-    4,
-    PROTOBUF_C_LABEL_REPEATED,
-    PROTOBUF_C_TYPE_BYTES,
-    offsetof(Carillon__V1__RunPlan__Value, n_alternatives),
-    offsetof(Carillon__V1__RunPlan__Value, alternatives),
-    NULL,
-    &protobuf_c_empty_string,
-    0,             /* flags */
-    0,NULL,NULL    /* reserved1,reserved2, etc */
-  },
 };
 static const unsigned carillon__v1__run_plan__value__field_indices_by_name[] = {
-  3,   /* field[3] = alternatives */
   0,   /* field[0] = name */
   2,   /* field[2] = source */
   1,   /* field[1] = value */
@@ -7104,7 +7091,7 @@ static const unsigned carillon__v1__run_plan__value__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__run_plan__value__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__run_plan__value__descriptor =
 {
@@ -7114,7 +7101,7 @@ const ProtobufCMessageDescriptor carillon__v1__run_plan__value__descriptor =
   "Carillon__V1__RunPlan__Value",
   "carillon.v1",
   sizeof(Carillon__V1__RunPlan__Value),
-  4,
+  3,
   carillon__v1__run_plan__value__field_descriptors,
   carillon__v1__run_plan__value__field_indices_by_name,
   1,  carillon__v1__run_plan__value__number_ranges,

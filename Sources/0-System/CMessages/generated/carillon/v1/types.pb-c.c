@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[61] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[62] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -346,11 +346,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "RUN_OVERLAPS", "CARILLON__V1__WARNING__CODE__RUN_OVERLAPS", 113 },
   { "FAILURE_OPEN", "CARILLON__V1__WARNING__CODE__FAILURE_OPEN", 114 },
   { "LATER_SUCCESS", "CARILLON__V1__WARNING__CODE__LATER_SUCCESS", 115 },
+  { "SCHEDULE_VALUES_DIFFER", "CARILLON__V1__WARNING__CODE__SCHEDULE_VALUES_DIFFER", 116 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 61}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 62}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[61] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[62] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -396,6 +397,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "RUN_OVERLAPS", 58 },
   { "SCHEDULES_NOT_RESTORED", 46 },
   { "SCHEDULE_DELETED_BY_OMISSION", 16 },
+  { "SCHEDULE_VALUES_DIFFER", 61 },
   { "SECRET_KEY_UNAVAILABLE", 32 },
   { "SECRET_UNAVAILABLE", 4 },
   { "SLOW_SYNCS", 45 },
@@ -421,9 +423,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  61,
+  62,
   carillon__v1__warning__code__enum_values_by_number,
-  61,
+  62,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,

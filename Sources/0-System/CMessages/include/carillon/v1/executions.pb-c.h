@@ -1136,12 +1136,10 @@ struct  Carillon__V1__RunPlan__Value
   ProtobufCBinaryData name;
   ProtobufCBinaryData value;
   Carillon__V1__RunPlan__Value__Source source;
-  size_t n_alternatives;
-  ProtobufCBinaryData *alternatives;
 };
 #define CARILLON__V1__RUN_PLAN__VALUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__run_plan__value__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SOURCE_UNSPECIFIED, 0,NULL }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__RUN_PLAN__VALUE__SOURCE__SOURCE_UNSPECIFIED }
 
 
 struct  Carillon__V1__RunPlan

@@ -1,0 +1,71 @@
+import Messages
+package import Units
+
+/// Tells somebody who is about to start a run what else has happened to its job.
+extension StateMachine {
+  /// - Parameters:
+  ///   - schedule: the schedule whose overlap policy applies to the new run.
+  ///   - earlier: the execution that the new run repeats.
+  func warnings(aboutStarting job: Int32, of schedule: RecordID?, repeating earlier: RecordID?)
+    -> [Warning]
+  {
+    var found = [warning(aboutRunsOf: job, of: schedule, repeating: earlier)].compactMap { $0 }
+    let statistics = jobs[job: job].counts.statistics
+    if let earlier, statistics.lastSuccess.execution > earlier {
+      let later = statistics.lastSuccess.execution.text
+      let message = """
+        a later run succeeded at \(statistics.lastSuccess.time.sentenceText), and repeating this older \
+        one may duplicate or overwrite its work: check it first with 'clusterctl execution get \(later)'
+        """
+      found.append(Warning(.laterSuccess, about: later, message: message))
+    }
+    if let failure = lastFailure(of: job, at: time), !failure.isWatched,
+      repair(of: failure, job: job) == .requeue, case let run = failure.flow ?? failure.execution,
+      run != earlier
+    {
+      let message = """
+        the job's last run failed at \(statistics.lastFailure.time.sentenceText), and this one does not \
+        continue it: repeat only the failed work, with its values, with 'clusterctl execution requeue \
+        \(run.text)'
+        """
+      found.append(Warning(.failureOpen, about: run.text, message: message))
+    }
+    return found
+  }
+
+  private func warning(aboutRunsOf job: Int32, of schedule: RecordID?, repeating earlier: RecordID?)
+    -> Warning?
+  {
+    let runs = oldestRuns(of: job).filter { $0.state(at: time) != .delayed || $0.attempt > 0 }
+    guard let first = runs.first else { return nil }
+    // A schedule makes its own runs take turns, and a requeue already warns about an earlier one.
+    let others = runs.filter { $0.schedule != schedule && $0.requeuedFrom != earlier }
+    let runsAlone = schedules(of: job).contains { $0.overlap != .allow }
+    let overlaps =
+      jobs[version: jobs[job: job].current].definition.concurrency != 1
+      && others.contains { runsAlone || $0.requeuedFrom != .none && earlier == nil }
+    let count =
+      runs.count == 1 ? "a run is" : runs.count > 99 ? "many runs are" : "\(runs.count) runs are"
+    let message = """
+      \(count) already in progress, since \(first.created.sentenceText)\
+      \(overlaps ? ", and this one would run at the same time" : ""): see \
+      \(runs.count == 1 ? "it" : "the oldest") with 'clusterctl execution get \(first.id.text)'
+      """
+    return Warning(
+      code: overlaps ? .runOverlaps : .runInProgress, subjects: runs.prefix(5).map(\.id.text),
+      message: message)
+  }
+
+  private func schedules(of job: Int32) -> [ScheduleState] {
+    let id = jobs[job: job].id
+    return schedules.schedules.indices.filter { schedules[$0].job == id }.map { schedules[$0] }
+  }
+
+  /// Returns the job's payload schema, and the payloads of its schedules.
+  package func payloads(ofJob name: String) -> (schema: Bytes, schedules: [ScheduleState]) {
+    guard let job = jobs.slot(nameOrID: name) else { return ([], []) }
+    return (
+      jobs[version: jobs[job: job].current].definition.message.payloadSchema, schedules(of: job)
+    )
+  }
+}
