@@ -17,15 +17,23 @@ JOBS = {
     "flow": ("FAILING", "LAST_RUN_FAILED", FLOW),
     "fleet": ("FAILING", "LAST_RUN_FAILED", ["--command", "false", "--target", "all"]),
     "slow": ("FAILING", "LAST_RUN_FAILED", ["--command", "sleep 600", "--attempt-timeout", "1s"]),
-    "hung": ("OVERDUE", "RUNNING_TOO_LONG", ["--command", "sleep 600", "--notify-longer-than", "1s"]),
-    "placed": ("STUCK", "NO_WORKER", ["--command", "true", "--on", "x", "--notify-start-within", "1s"]),
+    "hung": (
+        "OVERDUE",
+        "RUNNING_TOO_LONG",
+        ["--command", "sleep 600", "--notify-longer-than", "1s"],
+    ),
+    "placed": (
+        "STUCK",
+        "NO_WORKER",
+        ["--command", "true", "--on", "x", "--notify-start-within", "1s"],
+    ),
     "idle": ("STALE", "NO_RECENT_SUCCESS", ["--command", "true", "--notify-success-within", "1s"]),
     "blocked": ("OVERDUE", "RUNS_SKIPPED", ["--command", "sleep 600", "--schedule", "* * * * * *"]),
 }
 
 
-def first_command(text):
-    return re.search(r"'(clusterctl [^']+)'", text)[1]
+def first_command(text, heading):
+    return re.search(r"'(clusterctl [^']+)'", text[text.index(heading) :])[1]
 
 
 class NextStep(ConsoleTest):
@@ -38,18 +46,22 @@ class NextStep(ConsoleTest):
         cls.site.api.ok("PUT", "/noticeSettings", settings | {"digestWindow": "1s"})
 
     def create(self, name, *flags):
-        self.site.ctl("job", "create", name, "--retries", "0", "--notify", f"{name}@example.org", *flags)
+        self.site.ctl(
+            "job", "create", name, "--retries", "0", "--notify", f"{name}@example.org", *flags
+        )
 
     def health(self, job):
         return self.site.get(f"/jobs/{job}")["health"]
 
     def mailed_command(self, job, after=0):
         def probe():
-            mails = [one for one in self.mail.mails[after:] if f"{job}@example.org" in one.recipients]
+            mails = [
+                one for one in self.mail.mails[after:] if f"{job}@example.org" in one.recipients
+            ]
             return mails and mails[-1]
 
         text = eventually(f"a mail about {job}", probe, 90).text
-        return first_command(text[text.index("Next step:") :])
+        return first_command(text, "Next step:")
 
     def command_of_page(self):
         """What the page does or shows, in the words of clusterctl."""
@@ -65,7 +77,7 @@ class NextStep(ConsoleTest):
         return [f"clusterctl {verb} {self.last_name}" for verb in ("logs", "execution get")]
 
     def assert_everywhere(self, job, command):
-        self.assertEqual(first_command(self.site.ctl("job", "get", job)), command)
+        self.assertEqual(first_command(self.site.ctl("job", "get", job), "next step"), command)
         self.assertEqual(self.health(job)["nextCommand"], command)
         self.open(f"/jobs/{job}")
         button = self.main.locator(".button.main")
@@ -75,7 +87,9 @@ class NextStep(ConsoleTest):
         self.assertIn(command, self.command_of_page())
         for page in "/", "/jobs":
             self.open(page)
-            row = self.main.locator("tbody tr").filter(has=self.page.locator(f'a[href="/jobs/{job}"]'))
+            row = self.main.locator("tbody tr").filter(
+                has=self.page.locator(f'a[href="/jobs/{job}"]')
+            )
             first = row.locator(".button").first
             self.assertEqual(
                 (first.inner_text(), urlsplit(first.get_attribute("href")).path), (label, target)
@@ -100,7 +114,9 @@ class NextStep(ConsoleTest):
     def test_the_step_follows_a_rerun_and_a_dismissal(self):
         gate = self.site.directory / "gate"
         wait = f"load:migrate -- test -e {gate} && sleep 600"
-        self.create("etl", "--step", "migrate -- true", "--step", wait, "--notify-remind-every", "1s")
+        self.create(
+            "etl", "--step", "migrate -- true", "--step", wait, "--notify-remind-every", "1s"
+        )
         self.addCleanup(self.site.ctl, "job", "delete", "etl", "--yes", "--live", "cancel")
         failed = self.site.enqueue("etl", "FAILED")
         gate.touch()

@@ -15,8 +15,12 @@ class Previews(ConsoleTest):
         marks = self.site.directory / f"{job}.marks"
         self.fixed = self.site.directory / f"{job}.fixed"
         command = f"test -e {self.fixed} && echo $mode >>{marks} && {command}"
-        self.site.ctl("job", "create", job, "--param", "mode=*live|dry", "--command", command, *flags)
-        self.site.ctl("schedule", "create", "nightly", "--job", job, "--cron", "0 3 1 1 *", "mode=dry")
+        self.site.ctl(
+            "job", "create", job, "--param", "mode=*live|dry", "--command", command, *flags
+        )
+        self.site.ctl(
+            "schedule", "create", "nightly", "--job", job, "--cron", "0 3 1 1 *", "mode=dry"
+        )
         self.addCleanup(self.site.ctl, "job", "delete", job, "--yes", "--live", "cancel")
         return marks
 
@@ -35,8 +39,8 @@ class Previews(ConsoleTest):
         preview, said = self.main.locator(".preview"), self.said_by(*words, "--dry-run")
         self.assertIn("mode={} ({})".format(*value), said)
         expect(preview.locator("dt:text-is('mode') + dd")).to_have_text(" ".join(value))
-        printed = re.findall(r"warning:? +(.*) 'clusterctl .* (\S+)'", said)
-        shown = preview.locator(".callout").all()
+        printed = re.findall(r"(?m)^ *(?:warning:?)? +(.*) 'clusterctl .* (\S+)'$", said)
+        shown = preview.locator(".callout:has(a)").all()
         self.assertEqual(len(printed), len(warnings), said)
         self.assertEqual(len(shown), len(warnings))
         for (text, record), callout, (about, subject) in zip(printed, shown, warnings, strict=True):
@@ -51,7 +55,10 @@ class Previews(ConsoleTest):
         failure, values = ("last run failed", old), ("other values for mode", "purge/nightly")
         run = ("/jobs/purge/run", ["run", "purge"], ("live", "the job's default"))
         trigger = ("/schedules/purge/nightly/trigger", ["schedule", "trigger", "purge/nightly"])
-        backfill = ("/schedules/purge/nightly/backfill", ["schedule", "backfill", "purge/nightly", *PAST])
+        backfill = (
+            "/schedules/purge/nightly/backfill",
+            ["schedule", "backfill", "purge/nightly", *PAST],
+        )
         rerun = (f"/executions/{old}/requeue", ["execution", "requeue", old])
         self.assert_both_say(*run, failure, values)
         for way in trigger, backfill:
@@ -60,7 +67,9 @@ class Previews(ConsoleTest):
         self.fixed.touch()
         new = self.fire("purge", "COMPLETED")
         self.assert_both_say(*run, values)
-        self.assert_both_say(*rerun, ("dry", "from the earlier run"), ("a later run succeeded", new))
+        self.assert_both_say(
+            *rerun, ("dry", "from the earlier run"), ("a later run succeeded", new)
+        )
         self.assertEqual(len(self.site.executions("job = purge")), 2)
         self.open("/")
         expect(self.row("purge").locator(".button")).to_have_text(["Dismiss…", "Run again…"])
@@ -121,7 +130,10 @@ class Previews(ConsoleTest):
         def command(job, *flags):
             self.site.ctl("execution", "requeue", "--job", job, "--yes", *flags)
 
-        for way, option in (console, "Include dismissed failures"), (command, "--include-dismissed"):
+        for way, option in (
+            (console, "Include dismissed failures"),
+            (command, "--include-dismissed"),
+        ):
             job = way.__name__
             self.create(job, "true")
             unwanted, wanted = (self.site.enqueue(job, "FAILED") for _ in range(2))
