@@ -1,19 +1,24 @@
 """Every client stays with its cluster, wherever the addresses that it learns may lead."""
 
+import asyncio
 import contextlib
+import logging
 import re
 import socket
 import sys
 import threading
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from unittest import mock
 
 import grpc
 from nodes import HOST, LOCAL_CONFIG, ROOT, Cluster, eventually, free_port
 
 import carillon
 from carillon import api
+from carillon._connection import channel_with_decoy
 from carillon._members import IDENTIFY, Members
 from carillon._work.keep_alive import KeepAlive
 
@@ -58,6 +63,7 @@ class Forward:
 
     def __init__(self, target=0):
         self.target, self._sockets = target, []
+        self.on_accept = lambda: None
         self._listener = socket.create_server((HOST, free_port()))
         self.address = f"{HOST}:{self._listener.getsockname()[1]}"
         threading.Thread(target=self._accept, daemon=True).start()
@@ -65,6 +71,7 @@ class Forward:
     def _accept(self):
         with contextlib.suppress(OSError):
             while near := self._listener.accept()[0]:
+                self.on_accept()
                 far = socket.socket()
                 self._sockets += [near, far]
                 far.connect_ex((HOST, self.target))
@@ -104,7 +111,7 @@ class Stranger(grpc.GenericRpcHandler):
         self.calls.append((call.method, dict(call.invocation_metadata).get("authorization")))
 
 
-class RealClusters(unittest.TestCase):
+class LearnedAddress(unittest.TestCase):
     """The clients are configured with the address `given`, and learn the address `learned`."""
 
     def setUp(self):
@@ -120,6 +127,8 @@ class RealClusters(unittest.TestCase):
         for job, fields in ("swift", {"command": "true"}), ("python", {}), ("node", {}):
             self.client.ensure_job(job, **fields)
 
+
+class RealClusters(LearnedAddress):
     def start_workers(self):
         """Returns once all workers have proved the learned address, and work through it."""
         variables = {"CARILLON_ENDPOINTS": self.given.address, "CARILLON_TOKEN": self.token}
@@ -203,3 +212,159 @@ class RealClusters(unittest.TestCase):
         for _ in range(2):
             renew()
         self.assertEqual(set(stranger.calls), {(GET_ENDPOINTS.path, None)})
+
+
+def is_ready(channel):
+    with contextlib.suppress(ValueError):  # The channel is closed.
+        state = channel._channel.check_connectivity_state(False)
+        return state == grpc.ChannelConnectivity.READY.value[0]
+
+
+class Takeover(LearnedAddress):
+    """A stranger takes over the learned address after the check of a connection, and before its call."""
+
+    def setUp(self):
+        super().setUp()
+        self.stranger = Stranger()
+        self.addCleanup(self.stranger.server.stop, 0)
+        # On a busy machine, the takeover may take longer than a guard normally lives.
+        self.enterContext(mock.patch("carillon._connection._GUARD_SECONDS", 30))
+        self.enterContext(mock.patch.object(logging.getLogger("carillon"), "disabled", True))
+        self.has_happened = threading.Event()
+
+    def use_learned_address(self, nodes):
+        nodes.channel(self.given.address)
+        eventually("the proof", lambda: nodes.members.states.get(self.learned.address) == "healthy")
+        self.given.lead_to(0)
+        eventually("the move", lambda: nodes.preferred == self.learned.address)
+
+    def take_over(self, nodes, thread=None, on_close=None):
+        """Arranges the takeover for when `thread` reads the token, which it does just after the check."""
+        connect, metadata, channels = nodes.connect, nodes.metadata, []
+        thread = thread or threading.current_thread().name
+
+        def recording_connect(address):
+            channel = connect(address)
+            if address == self.learned.address and threading.current_thread().name == thread:
+                channels.append(channel)
+                if on_close:
+                    close = channel.close
+                    channel.close = lambda: on_close(close)
+            return channel
+
+        def late_metadata():
+            if threading.current_thread().name == thread and any(map(is_ready, channels)):
+                nodes.metadata = metadata
+                self.learned.lead_to(self.stranger.port)
+                eventually("the end of the connection", lambda: not any(map(is_ready, channels)))
+                if not on_close:
+                    # Waits for the guard, so that it does not race with the call.
+                    for guard in threading.enumerate():
+                        if guard.name == "carillon_guard" and guard._channel in channels:
+                            guard.join(30)
+                self.has_happened.set()
+            return metadata()
+
+        nodes.connect, nodes.metadata = recording_connect, late_metadata
+
+    def caller(self, kind=carillon.Client, **options):
+        client = kind(self.given.address, token=self.token)
+        self.addCleanup(client._nodes.close)
+        self.use_learned_address(client._nodes)
+        self.take_over(client._nodes, **options)
+        return client
+
+    def assert_only_proofs_arrive(self):
+        self.assertTrue(self.has_happened.wait(30))
+        eventually("a call at the stranger", lambda: self.stranger.calls)
+        self.assertEqual(set(self.stranger.calls), {(GET_ENDPOINTS.path, None)})
+
+    def test_a_call_is_not_sent(self):
+        self.assertRaises(carillon.Unavailable, self.caller().enqueue, "swift", call_timeout=1)
+        self.assert_only_proofs_arrive()
+
+    def test_an_asynchronous_call_is_not_sent(self):
+        call = self.caller(carillon.AsyncClient).enqueue("swift", call_timeout=1)
+        self.assertRaises(carillon.Unavailable, asyncio.run, call)
+        self.assert_only_proofs_arrive()
+
+    def test_a_call_is_not_sent_if_the_guard_is_slower_than_a_handshake(self):
+        client = self.caller(on_close=lambda close: (time.sleep(0.3), close()))
+        self.assertRaises(carillon.Unavailable, client.enqueue, "swift", call_timeout=1)
+        self.assert_only_proofs_arrive()
+
+    def test_a_channel_with_a_decoy_reaches_an_address_or_localhost(self):
+        for host in HOST, "localhost":
+            with channel_with_decoy(f"{host}:{self.node.port}", []) as channel:
+                self.assertTrue(channel.unary_unary(GET_ENDPOINTS.path)(b"", 30, IDENTIFY))
+
+    def remove_decoy(self):
+        """Leaves only the guard, as on a channel with TLS."""
+        self.enterContext(mock.patch("carillon._nodes.channel_with_decoy", grpc.insecure_channel))
+
+    def test_a_call_that_waits_for_the_new_connection_is_cancelled(self):
+        self.remove_decoy()
+        is_connecting, is_closed = threading.Event(), threading.Event()
+
+        def close_during_handshake(close):
+            is_connecting.wait(30)
+            close()
+            is_closed.set()
+
+        def hold_handshake():
+            if self.has_happened.is_set():
+                is_connecting.set()
+                is_closed.wait(1.5)
+
+        client = self.caller(on_close=close_during_handshake)
+        client._nodes._watch.stop()  # Only the call may connect.
+        self.learned.on_accept = hold_handshake
+        self.assertRaises(carillon.Unavailable, client.enqueue, "swift", call_timeout=3)
+        self.assert_only_proofs_arrive()
+
+    def test_the_response_is_ignored_if_the_channel_closes_too_late(self):
+        self.remove_decoy()
+        has_returned = threading.Event()
+        self.addCleanup(has_returned.set)
+        client = self.caller(on_close=lambda close: (has_returned.wait(30), close()))
+        self.assertRaises(carillon.Unavailable, client.enqueue, "swift", call_timeout=2)
+        self.assertEqual(len([path for path, token in self.stranger.calls if token]), 1)
+
+    def test_a_renewal_is_not_sent(self):
+        keep_alive = KeepAlive(self.caller()._nodes)
+        self.addCleanup(keep_alive.close)
+        keep_alive.send(self.learned.address, api.KeepAliveRequest())
+        while call := keep_alive._call:
+            call.exception(30)
+            keep_alive.take_response()
+        self.assert_only_proofs_arrive()
+
+    def test_a_stream_is_not_opened_and_the_worker_continues(self):
+        worker = carillon.Worker(self.given.address, token=self.token)
+        worker.handler("python")(lambda context: 1)
+        self.use_learned_address(worker._nodes)
+        self.take_over(worker._nodes, "carillon_connect")
+        thread = threading.Thread(target=worker.run)
+        thread.start()
+        self.addCleanup(thread.join)
+        self.addCleanup(worker.stop)
+        self.assert_only_proofs_arrive()
+        self.given.lead_to(self.node.port)
+        self.assertEqual(self.client.result(self.client.enqueue("python"), 60), 1)
+
+    def test_a_fetch_is_not_sent_and_the_consumer_continues(self):
+        self.client.apply_consumer("reader", ["greeting"])
+        client = self.caller(thread="carillon_reader")
+        deliveries = client.consume("reader", idle_timeout=60)
+        with contextlib.closing(deliveries), ThreadPoolExecutor(1) as pool:
+            delivery = pool.submit(next, deliveries)
+            self.assert_only_proofs_arrive()
+            self.given.lead_to(self.node.port)
+            self.client.publish("greeting", "hello")
+            self.assertEqual(delivery.result(60).event.payload, "hello")
+
+    def test_the_members_are_not_requested(self):
+        client = self.enterContext(carillon.Client(self.given.address, token=self.token))
+        self.take_over(client._nodes, "carillon_members")
+        client._nodes.channel(self.given.address)
+        self.assert_only_proofs_arrive()

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, Union
 import grpc
 
 from . import api
+from ._connection import ClosedCall, guard, is_lost
 from ._errors import Error, Unavailable, error_of_call, trailers
 from ._members import IDENTIFY
 from ._method import Method, Request, Response
@@ -86,6 +87,9 @@ def trusted_channel(nodes: Nodes, address: str, timeout: float = FIRST_PATIENCE)
     """Returns a channel for calls. Raises `Unavailable` unless a learned address proves its cluster."""
     channel = nodes.channel(address)
     if address not in nodes.addresses and not nodes.is_proved(channel):
+        guard(
+            channel
+        )  # Otherwise, one thread's proof could reconnect after another's has succeeded.
         stub: Any = channel.unary_unary(api.ClusterService.GetEndpoints.path)
         call = yield Send(stub, b"", timeout, IDENTIFY, True)
         nodes.check_proof(address, channel, call)
@@ -121,8 +125,9 @@ def retried(
     while True:
         address = nodes.preferred
         now = time.monotonic()
+        is_given = address in nodes.addresses
         try:
-            if address in nodes.addresses:
+            if is_given:
                 channel = nodes.channel(address)
             else:
                 limit = min(patience, start + timeout - now)
@@ -138,6 +143,8 @@ def retried(
                 keys + headers + nodes.metadata(),
                 now >= nodes.leader_check_time,
             )
+            if not is_given and is_lost(channel):
+                call = ClosedCall()
             if not isinstance(call, bytes) and call.code() == grpc.StatusCode.OK:
                 nodes.members.follow(trailers(call).get("carillon-leader", ""))
                 nodes.leader_check_time = now + _LEADER_INTERVAL
@@ -200,6 +207,8 @@ def run(steps: Steps[T]) -> T:
                     call = step.stub(step.body, step.timeout, step.metadata)
             except grpc.RpcError as failed:
                 call = failed.with_traceback(None)
+            except ValueError as refusal:
+                call = ClosedCall(refusal)
         else:
             time.sleep(step)
 
@@ -223,7 +232,10 @@ async def _send(step: Send) -> Any:
         with contextlib.suppress(RuntimeError):  # The loop is closed.
             loop.call_soon_threadsafe(ended.set)
 
-    call = step.stub.future(step.body, step.timeout, step.metadata)
+    try:
+        call = step.stub.future(step.body, step.timeout, step.metadata)
+    except ValueError as refusal:
+        return ClosedCall(refusal)
     call.add_done_callback(wake)
     try:
         await ended.wait()

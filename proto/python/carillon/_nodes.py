@@ -16,9 +16,10 @@ import grpc
 from google.protobuf.message import DecodeError
 
 from . import api
+from ._connection import channel_with_decoy, guard
 from ._errors import Error, Unavailable
 from ._members import Members, is_address, is_loopback
-from ._watch import Watch, is_connected
+from ._watch import Watch
 
 if TYPE_CHECKING:
     Stub = grpc.UnaryUnaryMultiCallable[bytes, bytes]
@@ -112,7 +113,7 @@ class Nodes:
             if self._watch is None or self._watch.is_inherited:
                 self._watch = Watch(self)
             if self._proved and (old := self._channels.get(address)) in self._proved:
-                if not is_connected(old):
+                if not guard(old):
                     del self._channels[address]
             if address not in self._channels:
                 known = self.members.states
@@ -133,7 +134,7 @@ class Nodes:
                 cluster = api.Endpoints.FromString(call.result()).cluster
             except DecodeError:
                 cluster = ""
-            if self.members.identify(address, cluster) and is_connected(channel):
+            if self.members.identify(address, cluster) and guard(channel):
                 return self._proved.add(channel)
         message = f"{address} has not proved its cluster's ID"
         raise Unavailable(grpc.StatusCode.UNAVAILABLE, message)
@@ -153,6 +154,8 @@ class Nodes:
             pass  # The files may be being replaced, so keep the previous credentials.
         if self._tls:
             return grpc.secure_channel(address, self._tls, _options(address))
+        if self.members.is_local_only and self.members.is_learned(address):
+            return channel_with_decoy(address, _options(address))
         return grpc.insecure_channel(address, _options(address))
 
     def stop_watching(self) -> None:

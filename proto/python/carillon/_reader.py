@@ -17,6 +17,7 @@ from typing import Any
 from . import _deliveries as deliveries
 from . import api
 from ._calls import Send, retried, run
+from ._connection import ClosedCall
 from ._errors import Error, Unimplemented
 from ._nodes import Nodes, logger
 from ._values import Delivery, Seconds, duration, seconds, to_seconds
@@ -154,7 +155,11 @@ class Reader:
             step = next(steps)
             while not self._is_ending():
                 if isinstance(step, Send):
-                    self._poll = step.stub.future(step.body, step.timeout, step.metadata)
+                    try:
+                        self._poll = step.stub.future(step.body, step.timeout, step.metadata)
+                    except ValueError as refusal:
+                        step = steps.send(ClosedCall(refusal))
+                        continue
                     self._poll.code()  # Waits for the response.
                     if self._poll.cancelled():
                         return

@@ -17,6 +17,7 @@ from typing import Any, Protocol
 import grpc
 
 from . import api
+from ._connection import guard, stop_guards
 from ._members import IDENTIFY, LASTING, Members
 
 #: Seconds in which a node must respond. It responds from memory, however slow its disk is.
@@ -40,19 +41,6 @@ class Connector(Protocol):
     def connect(self, address: str) -> grpc.Channel: ...
 
     def metadata(self) -> tuple[tuple[str, str], ...]: ...
-
-
-def is_connected(channel: Any) -> bool:
-    """Whether a call would use the channel's current connection, instead of opening a new one.
-
-    grpcio reconnects only for a call, so a channel that passes this check before each call keeps the
-    connection of its proof. The public API reports the state only later, and from another thread.
-    """
-    try:
-        state = channel._channel.check_connectivity_state(False)
-    except (AttributeError, ValueError):
-        return False
-    return bool(state == grpc.ChannelConnectivity.READY.value[0])
 
 
 @dataclass
@@ -150,7 +138,7 @@ class Watch:
         if nodes is None:
             return
         is_learned = self._members.is_learned(address)
-        if is_learned and not is_connected(check.channel):
+        if is_learned and not (check.channel and guard(check.channel)):
             check.close()
         if not check.channel:
             check.channel, check.needs_proof = nodes.connect(address), is_learned
@@ -165,6 +153,9 @@ class Watch:
         except RuntimeError:  # grpcio could not start its thread.
             check.channel, check.pause = None, _WAIT
             return
+        except ValueError:  # The guard has closed the channel.
+            check.pause = _MIN_PAUSE
+            return
         check.call.add_done_callback(lambda _: self._requests.put(""))
 
     def _finish(self, address: str, check: _Check) -> None:
@@ -173,7 +164,7 @@ class Watch:
             response = call.result()
             if check.needs_proof:
                 is_own = self._members.identify(address, response.cluster)
-                check.needs_proof = not (is_own and is_connected(check.channel))
+                check.needs_proof = not (is_own and guard(check.channel))
                 check.pause, check.backoff = _WAIT / 2 if check.needs_proof else 0, 0
                 return
             self._members.answered(address, response)
@@ -196,6 +187,7 @@ def _suspend() -> None:
     if _lock.acquire(timeout=_TIMEOUT):
         for watch in _watches:
             watch.disconnect()
+    stop_guards()
 
 
 def _resume() -> None:

@@ -9,10 +9,10 @@ from typing import Any
 import grpc
 
 from .. import api
+from .._connection import guard
 from .._errors import Unavailable
 from .._members import IDENTIFY
 from .._nodes import Nodes
-from .._watch import is_connected
 
 
 class KeepAlive:
@@ -32,7 +32,7 @@ class KeepAlive:
         if self._call:
             self._call.cancel()
         needs_proof = self._nodes.members.is_learned(address) and not (
-            self._channel and self._nodes.is_proved(self._channel) and is_connected(self._channel)
+            self._channel and self._nodes.is_proved(self._channel) and guard(self._channel)
         )
         if needs_proof:
             self.close()
@@ -47,7 +47,8 @@ class KeepAlive:
         )
         # The padding fills a packet, so that a path that loses large packets does not pass for a slow one.
         metadata = (*self._nodes.metadata(), ("carillon-padding", secrets.token_hex(1200)))
-        with contextlib.suppress(RuntimeError):  # grpcio could not start its thread.
+        # grpcio may be unable to start its thread, and the guard may have closed the channel.
+        with contextlib.suppress(RuntimeError, ValueError):
             self._call = stub.future(request.SerializeToString(), None, metadata)
 
     def take_response(self) -> api.KeepAliveResponse | None:

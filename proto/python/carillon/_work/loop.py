@@ -18,7 +18,8 @@ import grpc
 
 from .. import api
 from .._calls import QUIET_OUTAGE, run, trusted_channel
-from .._errors import Error, Unavailable
+from .._connection import ClosedCall
+from .._errors import Error, Unavailable, error_of_call
 from .._nodes import Nodes, logger
 from .attempt import Attempt
 from .keep_alive import KeepAlive
@@ -196,6 +197,8 @@ class Loop:
             error = stream.read(receive)
             if not stream.is_cancelled:
                 return error
+        except ValueError as refusal:
+            return error_of_call(ClosedCall(refusal))
         except Unsupported as reason:
             self._note(
                 f"falling back to grpcio's slower public streaming API: {reason}", logging.INFO
