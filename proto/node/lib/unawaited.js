@@ -33,7 +33,7 @@ const resources = new Map();
 const promises = new WeakMap();
 /** @type {Function | undefined} */
 let stopPromiseHooks;
-/** The promises since the last callback of a promise, oldest first. @type {object[]} */
+/** The promises that were created since a promise callback last began, oldest first. @type {object[]} */
 let recent = [];
 let [openCount, isRacing] = [0, false];
 
