@@ -5,7 +5,7 @@ import TestKit
 import Testing
 
 /// A page of `docs/` whose commands run as written, in one shell, against real processes. Only the
-/// ports from 7601 on, and 7681, are replaced by free ones.
+/// ports from 7601 on, and 7681 to 7683, are replaced by free ones.
 struct ManualPage {
   let text: String
 
@@ -49,8 +49,9 @@ struct ManualPage {
         of: "127.0.0.1:760\(index + 1)", with: address.description)
     }
     // The REST API's port is 80 above a node's, which need not be free here.
-    if script.contains("127.0.0.1:7681"), let address = try await Ports.free(1).first {
-      script = script.replacingOccurrences(of: "127.0.0.1:7681", with: address.description)
+    for port in 7681...7683 where script.contains("127.0.0.1:\(port)") {
+      let address = try await Ports.free(1)[0]
+      script = script.replacingOccurrences(of: "127.0.0.1:\(port)", with: address.description)
     }
     let shell = try Program("/bin/bash", ["-c", script], log: directory + "/page.log")
     let status = try await shell.exitStatus(within: limit)
