@@ -60,10 +60,36 @@ def move_scripts_to_files(page: Path, site: Path) -> None:
     page.write_text(re.sub(r"(?s)<script>(.*?)</script>", moved, page.read_text("utf-8")), "utf-8")
 
 
-def enable_search_without_a_server(site: Path) -> None:
+def synonyms() -> list[list[list[str]]]:
+    """Returns each line of synonyms.txt as the phrases that are typed and the phrases that are meant."""
+    lines = re.findall(r"(?m)^[^#\n].*", (HERE / "synonyms.txt").read_text("utf-8"))
+    rules = [[side.split(", ") for side in line.split(" => ")] for line in lines]
+    manual = " ".join(page.read_text("utf-8") for page in (ROOT / "docs").rglob("*.md")).lower()
+    for line, rule in zip(lines, rules):
+        if len(rule) != 2:
+            sys.exit(f"tools/manual: invalid line '{line}' in synonyms.txt: use TYPED => MEANT")
+        for phrase in rule[1]:
+            if phrase not in manual:
+                sys.exit(f"tools/manual: the manual lacks '{phrase}': update it in synonyms.txt")
+    return rules
+
+
+def replace_search_worker(site: Path) -> None:
+    index = (ROOT / "docs/README.md").read_text("utf-8")
+    rows = re.findall(r"(?m)^\| \[.+?\]\((\S+)\.md\) \| (.+) \|$", index)
+    summaries = {f"{path}.html": text for path, text in rows if (site / f"{path}.html").exists()}
+    vocabulary = json.dumps({"synonyms": synonyms(), "summaries": summaries})
+    source = "".join((HERE / name).read_text("utf-8") for name in ("search.js", "search-worker.js"))
+    source += f"const vocabulary = {vocabulary};\n"
+    # The name changes with the contents, so that no browser keeps an old worker.
     (worker,) = site.glob("assets/javascripts/workers/search.*.js")
-    source = f"const searchWorkerSource = {json.dumps(worker.read_text('utf-8'))};\n"
-    (site / "assets/iframe-worker.js").write_text((HERE / "file-worker.js").read_text() + source)
+    name = f"search.{hashlib.sha256(source.encode()).hexdigest()[:12]}.js"
+    worker.unlink()
+    worker.with_name(name).write_text(source, "utf-8")
+    for page in site.rglob("*.html"):
+        page.write_text(page.read_text("utf-8").replace(worker.name, name), "utf-8")
+    for_files = f"const searchWorkerSource = {json.dumps(source)};\n"
+    (site / "assets/iframe-worker.js").write_text((HERE / "file-worker.js").read_text() + for_files)
 
 
 def build(out: Path) -> None:
@@ -77,7 +103,7 @@ def build(out: Path) -> None:
         site = project / "site"
         for page in site.rglob("*.html"):
             move_scripts_to_files(page, site)
-        enable_search_without_a_server(site)
+        replace_search_worker(site)
         shutil.rmtree(out, ignore_errors=True)
         shutil.copytree(site, out)
 

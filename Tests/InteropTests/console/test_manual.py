@@ -11,6 +11,50 @@ from browser import PHONE, ConsoleTest, overflow, photograph, violations
 from nodes import BIN, ROOT
 from playwright.sync_api import expect
 
+#: What a reader types into the search, and the page of the first result.
+QUESTIONS = {
+    "DAG": "guides/flows",
+    "dependencies between jobs": "guides/flows",
+    "prevent overlapping runs": "guides/schedules",
+    "skip a failed step": "guides/running-again",
+    "workflow": "guides/flows",
+    "XCom": "guides/pipelines",
+    "pass data between tasks": "guides/pipelines",
+    "backfill": "guides/schedules",
+    "catchup": "guides/schedules",
+    "daylight saving time": "guides/schedules",
+    "last day of the month": "guides/schedules",
+    "import my crontab": "start/from-cron",
+    "email when a job fails": "guides/notifications",
+    "slack alert": "guides/channels",
+    "exponential backoff": "guides/retries",
+    "how do I set a timeout?": "guides/retries",
+    "rate limit": "guides/concurrency",
+    "dead letter queue": "guides/executions",
+    "celery beat": "guides/celery-and-bullmq",
+    "key storage": "guides/secrets",
+    "job options": "guides/parameters",
+    "node filter": "guides/hosts",
+    "saga compensation": "guides/cleanup",
+    "human in the loop": "guides/approvals",
+    "RBAC": "operate/roles",
+    "SSO": "operate/single-sign-on",
+    "run a job in docker": "guides/launchers",
+    "holidays": "guides/calendars",
+    "delete old logs": "operate/retention",
+    "renew certficates": "operate/certificates",
+    "run tasks in parallel and wait for all": "guides/flows",
+    "change the timezone of a cron job": "guides/schedules",
+    "max retries": "guides/retries",
+    "store an API key for a job": "guides/secrets",
+    "trigger a job from GitHub": "guides/webhooks",
+    "manual approval before deploy": "guides/approvals",
+    "limit memory of a task": "guides/resource-limits",
+    "avoid duplicate jobs": "guides/concurrency",
+    "restore from backup": "operate/restoring",
+    "multi-tenancy namespaces": "operate/teams",
+}
+
 
 @functools.cache
 def build_manual():
@@ -41,6 +85,52 @@ class Manual(ConsoleTest):
                 self.page.get_by_role("combobox").press_sequentially("renew certificates")
                 self.page.locator("a[href*='certificates.html?h=']").first.click()
                 expect(self.heading).to_contain_text(re.compile("certificates", re.I))
+
+    def open_search(self):
+        self.page.goto(f"{self.site.url}/docs")
+        expect(self.page.locator("[role=combobox]")).to_be_attached()
+        self.page.get_by_role("button", name="Search").first.click()
+
+    def search(self, query):
+        """Returns the results. The query is emptied first, so that no earlier result remains."""
+        box, results = self.page.get_by_role("combobox"), self.page.get_by_role("option")
+        box.fill("")
+        expect(results).to_have_count(0)
+        box.fill(query)
+        expect(results.first).to_be_visible()
+        return results
+
+    def test_the_first_result_answers_the_question(self):
+        self.open_search()
+        links = {query: self.search(query).first.get_attribute("href") for query in QUESTIONS}
+        pages = {query: re.search(r"/docs/(.+)\.html", link)[1] for query, link in links.items()}
+        self.assertEqual(pages, QUESTIONS)
+
+    def test_only_an_unknown_word_matches_longer_or_similar_words(self):
+        self.open_search()
+        for query, pattern in [
+            ("lag", "lag(s|ging)?"),
+            ("cron", "cron"),
+            ("backf", r"backfill\w*"),
+            ("bakcfill", "backfill(s|ed)?"),
+            ("backfill xylophone", "backfill(s|ed)?"),
+        ]:
+            marked = self.search(query).locator("mark u").all_text_contents()
+            self.assertTrue(marked, query)
+            for word in marked:
+                self.assertRegex(word.lower(), f"^{pattern}$", query)
+
+    def test_results_continue_when_scrolled_and_short_words_are_not_marked_in_the_page(self):
+        self.tolerated = [*self.tolerated, "Autofocus processing was blocked"]
+        self.open_search()
+        results = self.search("set a timeout")
+        results.first.hover()
+        self.page.mouse.wheel(0, 5000)
+        expect(results.nth(10)).to_be_attached()
+        results.first.click()
+        marks = self.page.locator("mark[data-md-highlight]")
+        expect(marks.first).to_be_attached()
+        self.assertEqual({word.lower() for word in marks.all_text_contents()}, {"timeout"})
 
     def test_a_page_links_to_its_guide(self):
         for path, guide in [
