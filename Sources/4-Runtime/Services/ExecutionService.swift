@@ -19,6 +19,7 @@ struct ExecutionService {
     ExecutionRead(context: context).register(&router, Method.getExecution)
     list(&router, Method.listExecutions)
     context.registerRead(&router, Method.listLogs, .listLogs)
+    LogSearch.register(&router, context)
     context.registerRead(&router, Method.getFlow, .getFlow)
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerRead(&router, Method.getRunPlan, .getRunPlan)
@@ -264,9 +265,6 @@ struct ExecutionService {
 extension RequeueExecutionsRequest {
   /// Apply checks that the steps exist and have failed. A dry run needs no note.
   func checkDoneSteps() throws(Failure) {
-    func require(_ isValid: Bool, _ field: String, _ message: String) throws(Failure) {
-      if !isValid { throw .field(field, .fieldInvalid, message) }
-    }
     guard !doneSteps.isEmpty else {
       return try require(note.isEmpty, "note", "a note requires a step that is treated as done")
     }

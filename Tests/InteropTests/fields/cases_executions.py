@@ -150,6 +150,14 @@ method(
     reads=True,
 )
 method(
+    "SearchLogs",
+    lambda w: {"execution": logged(w), "text": "ABC"},
+    pages("SearchLogs", filtered=None, orders=False, execution=logged, text="ABC")
+    | {"text": Acts(), "execution": Acts(), "match_case": Acts(True)}
+    | {"job": Acts(lambda w: w.job, given={"execution": None})},
+    reads=True,
+)
+method(
     "FollowExecution",
     lambda w: {"execution": logged(w)},
     {

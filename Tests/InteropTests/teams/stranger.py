@@ -52,6 +52,7 @@ NEEDED = {
     "CallHookRequest": {"route": "push"},
     "GetExecutionRequest": {"include_logs": True},
     "ListExecutionsRequest": {"include_payloads": True},
+    "SearchLogsRequest": {"text": "e"},
     "GetStatusRequest": {"alerts": True},
     "CheckAccessRequest": {"method": "GetJob", "resource": ...},
     "WorkRequest": {"hello": ...},

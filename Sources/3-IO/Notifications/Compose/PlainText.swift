@@ -1,10 +1,10 @@
 internal import Units
 
 /// Sanitizes text from jobs and servers for display.
-enum PlainText {
+package enum PlainText {
   /// Returns the text without terminal colors, and with no control characters other than tab and
   /// line feed.
-  static func lines(_ text: String) -> String {
+  package static func lines(_ text: String) -> String {
     var result = String.UnicodeScalarView()
     var rest = text.unicodeScalars[...]
     while let scalar = rest.popFirst() {

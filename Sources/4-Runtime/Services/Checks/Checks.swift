@@ -165,3 +165,8 @@ struct Checks: Sendable {
     }
   }
 }
+
+/// Rejects a request because of one of its fields, unless `isValid` is true.
+func require(_ isValid: Bool, _ field: String, _ message: String) throws(Failure) {
+  if !isValid { throw .field(field, .fieldInvalid, message) }
+}

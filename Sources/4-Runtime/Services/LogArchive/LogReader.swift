@@ -9,10 +9,14 @@ internal import Units
 /// the query runs again, with all its checks.
 final class LogReader {
   private static let maxCacheBytes = 64 << 20
+  /// The beginning of the message about a block that cannot be fetched.
+  static let unreadable = "cannot read the log object"
 
   private let node: Node
   private let transfers: BucketTransfers
   private var cache = (blocks: [ContentHash: Bytes](), bytes: 0)
+  /// The number of `LogSearch` calls in progress.
+  var searches = 0
 
   init(_ node: Node) { (self.node, transfers) = (node, BucketTransfers(node, patience: 3)) }
 
@@ -99,6 +103,6 @@ extension LogBlock {
       ? "restore the object, if you have a copy" : "check the bucket and try again"
     return Failure(
       problem.kind == .lost ? .dataLoss : .failedPrecondition, .logUnavailable,
-      "cannot read the log object \(object) from \(cause); \(step)")
+      "\(LogReader.unreadable) \(object) from \(cause); \(step)")
   }
 }
