@@ -3,7 +3,9 @@
 import json
 import signal
 import unittest
+import urllib.error
 import urllib.request
+from concurrent.futures import ThreadPoolExecutor
 
 from nodes import BIN, HOST, LOCAL_CONFIG, Cluster, eventually, free_port
 from seaweed import KEYS, Seaweed
@@ -27,7 +29,7 @@ class Bucket(unittest.TestCase):
         command = "echo pin$((4710 + 1)); seq -f line-%0100g 800"
         cls.ctl("job", "create", "talk", "--command", command)
         # These logs exist before the bucket is set. Nothing reads them, so no node has them cached.
-        cls.unread = [cls.run_job() for _ in range(6)]
+        cls.unread = [cls.run_job() for _ in range(7)]
         cls.weed.wait()
         cls.configure(url=f"{cls.weed.url}/prefix", secret="s3", move_after="0s")
         for execution in cls.unread:
@@ -79,6 +81,7 @@ class Bucket(unittest.TestCase):
             self.page(f"executions/{execution}/log"),
         ):
             self.assertEqual(lines(text), LINES)
+        self.assertEqual(lines(self.ctl("logs", execution, "--search", "LINE-")), LINES)
         self.assertIn(LINES[-1], self.page(f"executions/{execution}"))
         self.assertIn(LINES[-1], self.page(f"api/v1/executions/{execution}?includeLogs=true"))
         stored = self.weed.send("GET", self.uploaded(execution)).stdout
@@ -107,6 +110,29 @@ class Bucket(unittest.TestCase):
             text = self.ctl("execution", "logs", run, *flags)
             self.assertEqual(lines(text), LINES)
             self.assertIn("NoSuchKey", text)
+        done = self.cluster.run(BIN / "clusterctl", "logs", run, "--search", "l")
+        self.assertEqual((lines(done.stdout), done.stdout.count("\n")), (LINES, len(LINES)))
+        self.assertIn("NoSuchKey", done.stderr)
+
+    def test_searches_of_a_silent_bucket_are_limited_and_say_what_they_skipped(self):
+        def search(scope):
+            try:
+                return self.page(f"api/v1/logs:search?text=absent&{scope}")
+            except urllib.error.HTTPError as error:
+                with error:
+                    return f"{error.code} {error.read().decode()}"
+
+        execution = self.unread.pop()
+        self.weed.process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.weed.process.send_signal, signal.SIGCONT)
+        with ThreadPoolExecutor(6) as pool:
+            answers = list(pool.map(search, [f"execution={execution}"] * 6))
+        self.assertEqual(sum("already running 4 log searches" in one for one in answers), 2)
+        self.assertEqual(sum("cannot read the log" in one for one in answers), 4)
+        page = {"nextPageToken": ""}
+        while "warnings" not in page:
+            page = json.loads(search(f"job=talk&pageToken={page['nextPageToken']}"))
+        self.assertIn("not searched completely: cannot read the log", page["warnings"][0])
 
     def test_a_silent_bucket_fails_a_read_before_the_client_gives_up(self):
         self.weed.process.send_signal(signal.SIGSTOP)

@@ -15,6 +15,7 @@ struct ExecutionLogs: ClusterCommand {
         clusterctl execution logs sync-inventory
         clusterctl execution logs 0000000D80001 --follow
         clusterctl execution logs rollout --part web1/upgrade --tail 20
+        clusterctl execution logs backup --search timeout --all-runs
       """, aliases: ["log"])
 
   @OptionGroup var global: GlobalOptions
@@ -33,13 +34,26 @@ struct ExecutionLogs: ClusterCommand {
       "Show only the lines of this host, step, item or child job, such as web1 or web1/upgrade.",
       valueName: "name")) var part: String?
   @Option(help: "Show only the lines of this stream.") var stream: Stream?
+  @OptionGroup var searching: LogSearchOptions
 
   func validate() throws {
     if part?.isEmpty == true { throw ValidationError("--part needs the name of a host or a step") }
     if part != nil, attempt > 0 { throw ValidationError("--part cannot be used with --attempt") }
+    if searching.search != nil, follow || tail != nil {
+      throw ValidationError("--search cannot be used with --follow or --tail")
+    }
   }
 
   func run(on cluster: Cluster) async throws {
+    let selection = LogSelection(
+      part: part,
+      stream: stream.flatMap { LogLine.Stream(protoName: $0.rawValue.uppercased()) } ?? .unspecified
+    )
+    if searching.search != nil {
+      return try await searching.run(in: execution, on: cluster) {
+        selection.contains($0) && (attempt == 0 || $0.attempt == attempt)
+      }
+    }
     let id = try await ExecutionID.resolve(execution, on: cluster)
     let found = try await cluster.execution(id)
     let isFlow = found.children > 0 || found.state == .blocked && found.attempt == 0
@@ -47,10 +61,6 @@ struct ExecutionLogs: ClusterCommand {
       throw Problem(
         "execution \(id) has no steps, hosts or children", hint: "omit --part", status: .usage)
     }
-    let selection = LogSelection(
-      part: part,
-      stream: stream.flatMap { LogLine.Stream(protoName: $0.rawValue.uppercased()) } ?? .unspecified
-    )
     let request = ListLogsRequest(
       execution: id, attempt: attempt, stream: selection.stream, parts: isFlow && attempt == 0)
     let print: @Sendable () async throws -> Bool = {

@@ -62,6 +62,7 @@ struct LogsShortcut: ClusterCommand {
       Examples:
         clusterctl logs backup
         clusterctl logs 0000000D80001 --follow
+        clusterctl logs backup --search 'disk full' --all-runs
       """)
 
   @OptionGroup var command: ExecutionLogs
