@@ -20,6 +20,7 @@ PAGES = [
     ("execution-failed", "/executions/{failed}", "writing 412 rows"),
     ("execution-running", "/executions/{running}", "db16: kernel 6.12.9"),
     ("execution-waiting", "/executions/{paused}", "until the tape library is repaired"),
+    ("logs", "/logs?job=report&q=quota", "disk quota exceeded"),
     ("operations", "/operations", "Running"),
     ("operation", "/operations/{operation}", "Running"),
     ("jobs", "/jobs", "waits for the new HSM"),

@@ -2002,7 +2002,7 @@ public struct SearchLogsResponse: WireMessage {
   public struct Match: WireMessage {
     /// The ID of the run whose log has the line.
     public var run: String = ""
-    /// The line. Its `execution` is always set.
+    /// The line, without color codes. Its `execution` is always set.
     public var line: LogLine?
 
     public init(run: String = "", line: LogLine? = nil) {

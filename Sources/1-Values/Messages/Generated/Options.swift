@@ -25,7 +25,7 @@ public struct Access: WireMessage {
     case anyone
     /// May run jobs as they are defined, and see and cancel its own runs. Runners may call ExecuteJob,
     /// Enqueue, CancelExecution, GetJob, ListJobs, GetExecution, ListExecutions, AwaitExecution,
-    /// FollowExecution, ListLogs and GetFlow. They do not see what a job executes.
+    /// FollowExecution, ListLogs, SearchLogs and GetFlow. They do not see what a job executes.
     case runner
     /// May take backups, which contain the cluster's whole state.
     case backup

@@ -2533,7 +2533,7 @@ extension Comments {
     carillon.v1.SearchLogsRequest.text The text to find within a line, at most 1,024 bytes. It is not a pattern. Required.
     carillon.v1.SearchLogsResponse The response of SearchLogs.
     carillon.v1.SearchLogsResponse.Match A line that contains the text.
-    carillon.v1.SearchLogsResponse.Match.line The line. Its `execution` is always set.
+    carillon.v1.SearchLogsResponse.Match.line The line, without color codes. Its `execution` is always set.
     carillon.v1.SearchLogsResponse.Match.run The ID of the run whose log has the line.
     carillon.v1.SearchLogsResponse.last_run The ID of the run at which the call stopped. Older runs have not been searched.
     carillon.v1.SearchLogsResponse.last_run_time When that run was created.

@@ -1,4 +1,4 @@
-// The controls above executions and events: times in the page's zone, and suggestions of jobs.
+// The controls above executions, events and log searches: times in the page's zone, and suggestions of jobs.
 
 import { element } from "./dom.js";
 import { placeMoments } from "./moments.js";
@@ -11,6 +11,7 @@ placeMoments(form);
 
 // Keep unused controls out of the URL.
 form.addEventListener("formdata", ({ formData }) => {
+  if (!filter) return;
   const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
   const wall = day ? Date.parse(`${day}T${clock}Z`) : NaN;
   formData.set("filter.offset", Number.isNaN(wall) ? "" : offsetAt(wall - offsetAt(wall) * 60e3));
@@ -32,8 +33,8 @@ async function suggest() {
     // Suggestions are optional, because the user can still type a name.
   }
 }
-job.addEventListener("focus", suggest);
-job.addEventListener("input", () => {
+job?.addEventListener("focus", suggest);
+job?.addEventListener("input", () => {
   clearTimeout(timer);
   timer = setTimeout(suggest, 150);
 });

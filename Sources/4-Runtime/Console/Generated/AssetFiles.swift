@@ -1807,6 +1807,33 @@ for (const picker of document.querySelectorAll(".picker")) {
 }
 
 """###),
+("matches.css", ###"""
+/* The lines that a log search has found, by run */
+.matches { margin-top: 16px; border: 1px solid var(--line); border-radius: var(--radius); background: var(--page) }
+.matches h2 {
+  display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; padding: 8px 12px;
+  border-bottom: 1px solid var(--line); font-size: 14px; font-weight: 400;
+}
+.matches ol { padding: 4px 0; list-style: none }
+.matches li a {
+  display: flex; align-items: baseline; gap: 0 12px; padding: 3px 12px; color: inherit;
+  font: 12px/18px var(--mono); text-decoration: none; outline-offset: -2px;
+}
+.matches li a:hover { background: var(--panel) }
+.matches time { color: var(--muted) }
+.matches li .muted { flex: none; max-width: 100% }
+.matches code { flex: 1 1 0; min-width: 0; white-space: pre-wrap }
+.matches mark {
+  border-radius: 2px; background: color-mix(in srgb, #f5b800 35%, transparent); color: inherit; font-weight: 700;
+}
+.matches .stderr a { box-shadow: inset 3px 0 var(--failed) }
+.matches + .callout { margin-top: 16px }
+@media (max-width: 860px) {
+  .matches li a { flex-wrap: wrap; padding-block: 6px }
+  .matches code { flex-basis: 100% }
+}
+
+"""###),
 ("menus.css", ###"""
 /* Menus: a button that opens a list of actions or settings */
 .menu { position: relative; margin: 0 }
@@ -2169,7 +2196,8 @@ export function write({ preset, every, minute, time, days, day }) {
 .hits { padding: 0; list-style: none }
 .hits li { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 12px; padding: 8px 12px }
 .hits li + li { border-top: 1px solid var(--line) }
-.hits a { min-width: 200px }
+.hits a:first-child { min-width: 200px }
+.hits li > a:not(:first-child) { margin-left: auto }
 
 /* The graph of events and jobs */
 .flow { margin-top: 8px; overflow-x: auto; scrollbar-width: thin }
@@ -2198,7 +2226,7 @@ export function write({ preset, every, minute, time, days, day }) {
 
 """###),
 ("search.js", ###"""
-// The controls above executions and events: times in the page's zone, and suggestions of jobs.
+// The controls above executions, events and log searches: times in the page's zone, and suggestions of jobs.
 
 import { element } from "./dom.js";
 import { placeMoments } from "./moments.js";
@@ -2211,6 +2239,7 @@ placeMoments(form);
 
 // Keep unused controls out of the URL.
 form.addEventListener("formdata", ({ formData }) => {
+  if (!filter) return;
   const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
   const wall = day ? Date.parse(`${day}T${clock}Z`) : NaN;
   formData.set("filter.offset", Number.isNaN(wall) ? "" : offsetAt(wall - offsetAt(wall) * 60e3));
@@ -2232,8 +2261,8 @@ async function suggest() {
     // Suggestions are optional, because the user can still type a name.
   }
 }
-job.addEventListener("focus", suggest);
-job.addEventListener("input", () => {
+job?.addEventListener("focus", suggest);
+job?.addEventListener("input", () => {
   clearTimeout(timer);
   timer = setTimeout(suggest, 150);
 });

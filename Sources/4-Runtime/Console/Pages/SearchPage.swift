@@ -8,6 +8,7 @@ struct SearchPage {
     let link: Link
     var about = ""
     var badge = HTML()
+    var action = HTML()
   }
 
   private static let maxShown = 10
@@ -47,6 +48,7 @@ struct SearchPage {
       characters, words from a name, description or error, or a filter.</p>
       """
     let further = HTML(page.unfinished, separator: ", ")
+    let logs = HTML.link("Search the logs of a job", Link("logs").with("q", text))
     return Page(
       "Search", refresh: 0,
       [
@@ -55,6 +57,7 @@ struct SearchPage {
         further.isEmpty
           ? ""
           : #"<p class="note">Only recent records were searched. Continue in \#(further).</p>"#,
+        #"<p class="note">This search does not cover logs. \#(logs).</p>"#,
       ])
   }
 
@@ -63,7 +66,8 @@ struct SearchPage {
     guard !hits.isEmpty else { return }
     func list(_ hits: ArraySlice<Hit>) -> HTML {
       let items = hits.map { hit -> HTML in
-        "<li>\(HTML.link(hit.name, hit.link)) \(hit.badge) \(HTML.muted(.excerpt(hit.about)))</li>"
+        let about = HTML.muted(.excerpt(hit.about))
+        return "<li>\(HTML.link(hit.name, hit.link)) \(hit.badge) \(about) \(hit.action)</li>"
       }
       return hits.isEmpty ? "" : #"<ul class="hits">\#(items)</ul>"#
     }
@@ -144,7 +148,8 @@ struct SearchPage {
     let hits = list.jobs.map { job in
       Hit(
         name: job.name, link: .job(job.name), about: job.description,
-        badge: job.failingSince == nil ? "" : Badge.html("FAILING", .failed))
+        badge: job.failingSince == nil ? "" : Badge.html("FAILING", .failed),
+        action: .link("Search its logs", Link("logs").with("job", job.name)))
     }
     let all = Link.jobs.with("filter", text)
     add(

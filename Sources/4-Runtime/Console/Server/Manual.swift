@@ -35,6 +35,7 @@ final class Manual: Sendable {
     "cluster/access/issuers": "docs/operate/single-sign-on.md",
     "cluster/access": "docs/operate/access.md", "cluster/audit": "docs/operate/audit.md",
     "cluster": "docs/operate/nodes.md", "teams": "docs/operate/teams.md",
+    "logs": "docs/guides/executions.md",
   ]
 
   private let directory: String

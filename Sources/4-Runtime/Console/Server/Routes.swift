@@ -18,6 +18,7 @@ enum Routes {
     ("self-service", .page(SelfService.list)),
     ("search", .page(SelfService.instead(of: SearchPage.render))),
     ("search/jobs", .data(SearchBar.suggestJobs)),
+    ("logs", .page(LogSearchPage.render)),
     ("executions", .page(SelfService.instead(of: ExecutionsPage.render))),
     ("executions/-/command", .form(OneOffForm.make)),
     ("executions/-/requeue", .form(BulkAction.requeue.matching)),
