@@ -24,7 +24,7 @@ import Units
     #expect(
       nodes.map(\.execution?.state) == [.failed, .completed, .completed, .failed, .cancelled])
     #expect(nodes.last?.skipped == true && nodes.last?.needs == ["b", "c"])
-    #expect(node.flowTop(first).error == "1 of 4 steps did not complete: c")
+    #expect(node.flowTop(first).error == "1 of 4 steps failed: c")
     #expect(node.machine.deadLetters.count == 1)
     #expect(node.repeatFlow(RecordID(text: nodes[3].execution?.id ?? "")).reason == .fieldInvalid)
 

@@ -211,7 +211,7 @@ import Units
     #expect(try node.runToEnd() == "out@h3 | stop@h3 | check@h3 | in@h3")
     node.tick(after: .minutes(5))
     #expect(try node.runToEnd() == "in@h2")
-    #expect(node.flowTop(id).error == "2 of 4 hosts did not complete: h2, h4 (away)")
+    #expect(node.flowTop(id).error == "2 of 4 hosts failed: h2, h4 (away)")
   }
 
   @Test(arguments: ["the run", "the host"], [nil, TimeSpan.minutes(5)])

@@ -43,7 +43,7 @@ import Units
     node.worker(on: "h2")
     #expect(try node.runRound() == ["h2", "h4"])
     for _ in 0..<2 { node.tick(after: .minutes(5)) }
-    #expect(node.flowTop(id).error == "2 of 4 hosts did not complete: h3 (away), h1 (away)")
+    #expect(node.flowTop(id).error == "2 of 4 hosts failed: h3 (away), h1 (away)")
     node.tick(after: .hours(24))
     let next = node.enqueue("patch")
     #expect(node.flowNodes(next).map(\.host) == ["", "h2", "h4"])
@@ -71,7 +71,7 @@ import Units
     let id = node.enqueue("f")
     try node.runRound()
     node.tick(after: .seconds(10))
-    #expect(node.flowTop(id).error == "1 of 3 hosts did not complete: h2 (away)")
+    #expect(node.flowTop(id).error == "1 of 3 hosts failed: h2 (away)")
   }
 
   @Test mutating func requestChangesTheTargetOfItsJob() throws {

@@ -125,7 +125,7 @@ class Flows(FlowCase):
         second = self.top("outer")
         said = self.ctl("execution", "requeue", first, "--dry-run", "-o", "name").stderr
         self.assertIn(f"already requeued as {second}", said)
-        self.assertIn("1 of 2 steps did not complete", self.ctl("execution", "get", first).stdout)
+        self.assertIn("1 of 2 steps failed", self.ctl("execution", "get", first).stdout)
         self.assertIn("bad: exit code 1", self.ctl("execution", "list", "--job", "outer").stdout)
 
         def parts(run):

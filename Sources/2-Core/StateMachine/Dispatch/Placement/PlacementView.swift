@@ -39,7 +39,7 @@ extension Rendering {
       machine.hosts[host] != nil,
       machine.sessions(onHost: host).allSatisfy({ machine.sessions[$0].silentSince != nil })
     {
-      return "\(nobody) is connected: host '\(host)' is away, or its worker has stopped"
+      return "host '\(host)' is away, or its worker has stopped"
     }
     return "\(nobody) is connected" + hosts(in: machine)
   }

@@ -39,7 +39,7 @@ struct FlowTable: Sendable {
   private(set) var paused: [RecordID: Set<RecordID>] = [:]
   /// Maps a job to the number of its flows of steps that have begun.
   private(set) var running: [RecordID: Int] = [:]
-  /// Like `running`, but also counts the flows of hosts and items, and the steps of each host as a flow.
+  /// Like `running`, but counts every parent whose steps, hosts, items or children are in progress.
   private(set) var inProgress: [RecordID: Int] = [:]
   var results = ResultStores()
   var departed = DepartedHosts()
@@ -174,7 +174,7 @@ struct FlowTable: Sendable {
     let change = progress.stage == .running ? 1 : before.stage == .running ? -1 : 0
     func changed(_ count: Int) -> Int? { count + change == 0 ? nil : count + change }
     if source.countsAsRun { running[job] = changed(running[job] ?? 0) }
-    if source.kind != .children { inProgress[job] = changed(inProgress[job] ?? 0) }
+    inProgress[job] = changed(inProgress[job] ?? 0)
   }
 
   // MARK: Finding the next flow

@@ -99,7 +99,9 @@ extension Rendering {
       let names = list(end.failed + end.away.map { "\($0) (away)" }, of: end.failures)
       // A step without an execution has no other place for its error.
       let cause = end.failedPart.flatMap { $0.execution.isEmpty ? "; \(stopped($0))" : nil }
-      return "\(end.failures) of \(end.members) \(end.kind) did not complete: \(names)"
+      // The count omits the members that were skipped or cancelled because of a failure.
+      let verb = end.failedPart?.state == .cancelled ? "failed or got cancelled" : "failed"
+      return "\(end.failures) of \(end.members) \(end.kind) \(verb): \(names)"
         + (reason == FlowReason.stopped ? "; no further wave began" : "") + (cause ?? "")
     default: return end.failedPart.map(stopped) ?? ""
     }
