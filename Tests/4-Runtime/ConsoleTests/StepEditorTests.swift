@@ -180,19 +180,4 @@ import Units
     (steps[0].needs, steps[1].needs) = (["copy"], [])
     #expect(StepGraph(steps).cyclic == [0, 1])
   }
-
-  @Test(arguments: [(1_000, 1), (1_000, 7), (1_000, 1_000), (10_000, 100)])
-  func timelineIsSmallAndShowsASingleFailure(hosts: Int, wave: Int) {
-    let nodes = (0..<hosts).map { index in
-      var execution = Execution(id: "0000000D80001", state: index == 613 ? .failed : .completed)
-      let created = Instant.epoch + .seconds(Int64(index / wave * 10))
-      (execution.createTime, execution.startTime) = (created, created + .seconds(4))
-      execution.endTime = created + .seconds(9)
-      return FlowNode(execution: execution, host: "h\(index)", wave: UInt32(index / wave + 1))
-    }
-    let page = String(
-      decoding: RunTimeline(nodes, inner: [:], now: .epoch).html.bytes, as: UTF8.self)
-    #expect(page.utf8.count < 16 << 10)
-    #expect(page.ranges(of: #"<path class="failed""#).count == 1)
-  }
 }

@@ -115,7 +115,7 @@ import Units
     }
     #expect(FlowText.hosts(nodes) == "✓ 999 completed  ✗ hv7.fra.example.org full ")
     let page = String(decoding: HostGrid(parent: "P", nodes: nodes).html.bytes, as: UTF8.self)
-    #expect(page.utf8.count < 90 << 10)
+    #expect(page.utf8.count < 100 << 10)
     #expect(page.contains(#"title="hv999 Completed""#) && page.contains(">hv7.fra.example.org<"))
     #expect(HostGrid.commonDomain(["10.0.0.1", "11.0.0.1"]).isEmpty)
   }

@@ -1,4 +1,4 @@
-"""The step editor, and the graph, the grids and the timeline of a run."""
+"""The step editor, and the runs of the flows that it creates."""
 
 import re
 
@@ -53,6 +53,14 @@ class Flows(ConsoleTest):
         self.control("Add step").click()
         expect(self.main.locator(".step-card")).to_have_count(count + 1)
         self.fill_step(count + 1, **values)
+
+    def lane(self, name):
+        return self.main.locator(".lane").filter(has=self.page.get_by_text(name, exact=True))
+
+    def select(self, name):
+        with self.page.expect_navigation():
+            self.lane(name).click()
+        self.page.mouse.move(0, 0)
 
     def section(self, title):
         return self.main.locator(f'section[data-key="{title}"]')
@@ -119,11 +127,13 @@ class Flows(ConsoleTest):
 
         self.press("Run…", "Run")
         self.page.mouse.move(0, 0)
-        self.sees("Failed (allowed)", "b.png", within=self.row("may fail"))
-        self.sees("Skipped", within=self.row("Runs only after a failure"))
-        expect(self.section("Items of resize").locator(".hosts .done")).to_have_text("a.png")
-        expect(self.section("Timeline").locator(".inner path.failed")).to_have_count(1)
         expect(self.control("Run again…")).to_be_visible()
+        expect(self.lane("a.png")).to_have_class("lane done")
+        expect(self.lane("b.png")).to_have_class("lane failed")
+        self.select("undo")
+        self.sees("Skipped", "Runs only after a failure", within=self.main.locator("#output"))
+        self.select("resize")
+        self.sees("Failed (allowed)", "b.png", "may fail", within=self.main.locator("#output"))
         self.look("flow-items")
         tree = self.site.ctl("execution", "flow", self.last_name)
         self.assertRegex(tree, r"resize +FAILED_ALLOWED .* after find, may fail +b.png: ")
@@ -136,7 +146,8 @@ class Flows(ConsoleTest):
         self.press("Run…", "Run")
         self.page.mouse.move(0, 0)
         expect(self.control("Run failed parts again…")).to_be_visible()
-        self.press("check", within=self.main.locator(".callout"))
+        self.press("check", within=self.main.locator(".verdict"))
+        self.press("Details")
         self.press("Treat as done…")
         self.sees("treat as done", within=self.row("continue without it"))
         self.look("treat-as-done")
@@ -145,8 +156,9 @@ class Flows(ConsoleTest):
         self.sees("a note is required")
         self.fill({"Note": "false <b>alarm"})
         self.press("Run again")
-        self.sees("Treated as done", within=self.row("false <b>alarm"))
         expect(self.main.locator(".verdict")).to_contain_text("Completed")
+        self.select("check")
+        self.sees("Treated as done", "false <b>alarm", within=self.main.locator("#output"))
 
     def test_steps_follow_each_other_and_a_draft_survives(self):
         self.open("/jobs/-/new-flow")
@@ -228,7 +240,7 @@ class Flows(ConsoleTest):
         run, verdict = self.last_name, self.main.locator(".verdict")
         self.page.mouse.move(0, 0)
         self.sees("Running", within=verdict)
-        self.sees("web1", within=self.main.locator(".hosts p", has_text="Canary"))
+        self.sees("canary", within=self.lane("web1"))
         self.site.ctl("job", "disable", "roll")
         self.end(sessions[0], "complete")
         self.sees("Paused", within=verdict)
@@ -239,16 +251,15 @@ class Flows(ConsoleTest):
         self.end(sessions[2], "complete")
         for session in sessions[1:]:
             self.end(session, "complete")
-        self.sees("Failed at web2/restart: port 80 is in use")
-        matrix = self.section("Steps on each host")
-        expect(matrix.locator("thead th")).to_have_text(["Host", "restart", "restore"])
-        expect(matrix.locator("[data-key=web2] td")).to_have_text(["Failed", "Completed"])
-        expect(self.section("Timeline").locator(".lane")).to_have_count(9)
+        self.sees("at web2/restart: port 80 is in use", within=verdict)
+        steps = self.lane("web2").locator("+ div .lane")
+        expect(steps).to_have_class(["lane failed", "lane done"])
+        expect(self.main.locator(".lane")).to_have_count(10)
         self.look("flow-by-host")
         self.assertRegex(self.site.ctl("execution", "flow", run), r"web1 +COMPLETED .* canary")
         failed = re.escape("failed   web2/restart: port 80 is in use")
         self.assertRegex(self.site.ctl("execution", "get", run), failed)
-        self.press("web2/restart", within=self.main.locator(".callout"))
+        self.press("web2/restart", "Details", within=verdict)
         self.sees("for host web2")
         self.open("/jobs/roll")
         self.sees("Failed", within=self.section("Steps by run").locator("[data-key=restart]"))
@@ -288,29 +299,36 @@ class Flows(ConsoleTest):
         self.page.mouse.move(0, 0)
         self.end(sessions[0], "complete")
         self.end(sessions[1], "fail", error="no space on <b>/boot")
-        self.sees("hv4", within=self.row("No worker on this host"))
-        self.sees("hv2", within=self.row("no space on <b>/boot"))
+        expect(self.lane("hv4")).to_have_class("lane warning")
+        self.select("hv2")
+        self.sees("no space on <b>/boot", within=self.main.locator("#output"))
         expect(self.main.locator(".step.running")).to_contain_text("patch")
         self.look("flow")
         self.end(sessions[2], "complete")
         expect(self.main.locator(".step.failed")).to_contain_text("patch")
         self.page.set_viewport_size(PHONE)
         self.page.reload()
+        self.unfold("Graph")
         failed = self.main.locator(".step.failed")
         self.main.locator(".flow").evaluate("(graph) => graph.scrollIntoView()")
         expect(failed).to_be_in_viewport(ratio=1)
         self.page.set_viewport_size(WIDE)
 
-        self.press("hv2", within=self.main.locator(".hosts"))
-        self.sees("host hv2 of")
-        self.press("View parent")
+        self.select("patch")
+        self.press("Details")
+        self.sees("step patch of the run of rollout")
+        self.unfold("Grid of hosts")
+        self.sees("hv4", within=self.row("No worker on this host"))
         self.look("hosts")
-        self.press("View parent", "Run failed parts again…")
+        self.press("hv2", "Details", within=self.main.locator(".hosts"))
+        self.sees("host hv2 of the run of rollout")
+        self.press("Run failed parts again…")
         self.sees("its result is reused", within=self.row("patch/hv1"))
         self.sees("it did not complete", within=self.row("patch/hv2"))
         self.look("requeue-plan")
         self.press("Run again")
-        self.sees("hv1", "hv3", within=self.main.locator(".hosts p", has_text="Reused"))
+        for host in "hv1", "hv3":
+            self.sees("Reused", within=self.lane(host))
 
 
 class History(EstateTest):

@@ -74,6 +74,7 @@ class Logs(ConsoleTest):
             "lines", lambda: "line 299" in str(self.site.get(f"{path}/logs?parts=true&tail=true"))
         )
         self.open(path)
+        self.press(re.compile("All steps"))
         expect(self.page.locator("#log-state")).to_contain_text("Following")
         go.touch()
         self.assert_lines(310)
@@ -82,7 +83,7 @@ class Logs(ConsoleTest):
         lines = [f"{'first' if n < 300 else 'second'} | line {n}" for n in range(310)]
         self.assertEqual(download.value.path().read_text().splitlines(), lines)
         self.page.locator("#lines .part").last.click()
-        self.sees("step second of")
+        expect(self.page.locator("#output h2")).to_contain_text("second")
 
     def test_a_followed_log_goes_on_with_the_next_attempt(self):
         self.site.post("/queues/backups:pause")

@@ -1,5 +1,6 @@
 """Repairing a failure repeats no finished work, and stops no other work."""
 
+import re
 from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlencode
 from urllib.request import Request, urlopen
@@ -21,7 +22,7 @@ class Repair(ConsoleTest):
         return answer["items"][0]["requeuedAs"]
 
     def tick_all(self, job):
-        self.open(f"/executions?job={job}")
+        self.open(f"/executions?job={job}&parts=true")
         for box in self.main.locator("tbody input[type=checkbox]").all():
             box.check()
 
@@ -93,6 +94,7 @@ class Repair(ConsoleTest):
         self.assertEqual(again["queue"], "backups")
         self.open(f"/executions/{again['id']}")
         self.assertIn("2025-03-01", self.main.locator(".about time").get_attribute("datetime"))
+        expect(self.main.locator(".about")).not_to_contain_text(re.compile("later|waited \\d+ d"))
         self.sees(f"on {again['workerHost']} (worker rack-a1)")
 
     def test_cancelling_the_waiting_executions_spares_a_running_flow(self):

@@ -60,6 +60,8 @@ function apply() {
   change(document, localize(waiting));
   waiting = undefined;
   held.hidden = true;
+  // The selected step has started, and only a complete page contains its log.
+  if (main.querySelector("#log:empty")) location.reload();
   countTicks();
   document.title = `${main.dataset.title} · Carillon`;
   if (state() !== before) announce(main.querySelector("[data-state]")?.textContent ?? "");
@@ -94,7 +96,9 @@ function reportLoss() {
 
 // Returns whether the node responded.
 async function refresh() {
-  const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
+  // A run's page names the part that it shows, which the URL may leave to a default that changes.
+  const page = document.getElementById("run")?.dataset.address ?? location.pathname + location.search;
+  const address = main.dataset.refresh === "0" ? stripOnly : page;
   const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
   if (tag) headers["If-None-Match"] = tag;
   const signal = AbortSignal.timeout(20000);

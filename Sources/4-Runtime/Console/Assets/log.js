@@ -25,7 +25,7 @@ let attempt = `a${log.dataset.attempt}:`;
 const isJoint = log.dataset.attempt === "0";
 let connection = "";
 
-const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
+const viewLines = () => Math.ceil(Math.max(320, innerHeight - 300) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
 function shiftTimes(root, by = offset) {
@@ -146,6 +146,7 @@ function showTarget() {
 }
 
 function mark(line) {
+  lines.querySelector("[aria-current]")?.removeAttribute("aria-current");
   lines.querySelector(".target")?.classList.remove("target");
   line.classList.add("target");
 }
@@ -166,15 +167,21 @@ async function loadEarlier(link) {
     }
     showTarget();
     address = response.headers.get("Link")?.match(/<(.*)>/)[1];
-    if (address) link.search = new URL(address, location).search;
+    const [next, page] = [new URL(address ?? link, location), new URL(link)];
+    for (const name of ["before", "below"]) page.searchParams.set(name, next.searchParams.get(name) ?? "");
+    link.href = page;
   }
   if (!address) link.remove();
 }
 
-// A link to a line includes its attempt, which may differ from the one that the page shows.
-const wanted = location.hash.match(/^#a(\d+):/)?.[1];
-if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
-  location.replace(`?attempt=${wanted}${location.hash}`);
+// A link to a line includes its attempt, which may differ from the one that the page shows. A line of a
+// joint log includes its execution.
+const [, part, wanted] = location.hash.match(/^#(\w*)a(\d+):/) ?? [];
+const here = new URL(location);
+const [name, value] = part ? ["part", here.pathname.split("/").at(-1)] : ["attempt", wanted];
+if (wanted && (part ? !isJoint : wanted !== log.dataset.attempt) && !here.searchParams.has(name)) {
+  here.searchParams.set(name, value);
+  location.replace(here);
 }
 shiftTimes(lines);
 document.addEventListener("zonechange", () => {
@@ -183,12 +190,14 @@ document.addEventListener("zonechange", () => {
 });
 for (const block of lines.children) sized(block);
 showTarget();
+if (!location.hash) lines.querySelector("[aria-current]")?.scrollIntoView({ block: "center" });
 const wrap = document.getElementById("wrap");
 wrap.addEventListener("change", () => lines.classList.toggle("unwrapped", !wrap.checked));
 lines.addEventListener("click", ({ target }) => {
   if (target.nodeName !== "TIME") return;
   mark(target.parentElement);
-  history.replaceState(null, "", `#${target.parentElement.id}`);
+  const page = document.getElementById("run").dataset.address;
+  history.replaceState(null, "", `${page}#${target.parentElement.id}`);
 });
 if (log.dataset.follow) {
   follow(log, {

@@ -52,8 +52,16 @@ function revealStep(graph) {
   graph.scrollBy(box.left - frame.left - (frame.width - box.width) / 2, 0);
 }
 
+function revealLane(lane) {
+  const list = document.getElementById("lanes");
+  const isHidden = lane.offsetTop + lane.offsetHeight > list.clientHeight;
+  if (isHidden) list.scrollTop = lane.offsetTop - list.clientHeight / 2;
+}
+
 localize(document);
 document.querySelectorAll(".flow").forEach(revealStep);
+addEventListener("toggle", ({ target }) => target.querySelectorAll(".flow").forEach(revealStep), true);
+document.querySelectorAll(".lane[aria-current]").forEach(revealLane);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
   // The next user of this tab must not receive the drafts of the previous one.

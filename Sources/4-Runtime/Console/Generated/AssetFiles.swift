@@ -862,7 +862,7 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .flow .step:is(.warning, .paused) rect { stroke: var(--tone) }
 .hosts .paused::before { clip-path: path("M3 2h2v8H3zM7 2h2v8H7z") }
 
-/* The steps on each host */
+/* Tables of steps */
 .matrix { margin-top: 8px; overflow-x: auto; position: relative }
 .matrix table { display: table; width: auto; min-width: 100% }
 .matrix thead { display: table-header-group }
@@ -886,26 +886,6 @@ td:has(> .names) { max-width: none; padding-block: 4px }
 .by-run td a { display: block }
 .by-run .share { display: block; width: 80px; height: 3px; margin-top: 2px; fill: var(--tone); opacity: .6 }
 .by-run tbody tr:last-child th { font: inherit; font-size: 12px; font-weight: 600 }
-
-/* The timeline of a run */
-.gantt {
-  display: grid; grid-template-columns: fit-content(min(30%, 240px)) minmax(0, 1fr) max-content;
-  gap: 0 12px; margin-top: 8px; font-size: 12px; line-height: 24px;
-}
-.gantt > .lane { display: grid; grid-column: 1 / -1; grid-template-columns: subgrid }
-.gantt .lane:hover { background: var(--panel) }
-.lane > :first-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
-.lane > :last-child { color: var(--muted); text-align: right }
-.lane.inner > :first-child { padding-left: 12px }
-.lane > svg {
-  width: 100%; height: 24px; padding-block: 5px;
-  background: linear-gradient(to right, var(--line) 1px, transparent 1px) 0 0 / 25% 100%;
-}
-.lane.inner > svg { padding-block: 8px }
-.lane path { fill: var(--tone) }
-.gantt .wait { --tone: color-mix(in srgb, var(--edge) 45%, var(--page)) }
-.gantt .x-axis { color: var(--muted); line-height: 16px }
-.gantt .keys { grid-column: 1 / -1 }
 
 /* The step editor */
 #steps, #parameters { gap: 8px }
@@ -1436,6 +1416,8 @@ function apply() {
   change(document, localize(waiting));
   waiting = undefined;
   held.hidden = true;
+  // The selected step has started, and only a complete page contains its log.
+  if (main.querySelector("#log:empty")) location.reload();
   countTicks();
   document.title = `${main.dataset.title} · Carillon`;
   if (state() !== before) announce(main.querySelector("[data-state]")?.textContent ?? "");
@@ -1470,7 +1452,9 @@ function reportLoss() {
 
 // Returns whether the node responded.
 async function refresh() {
-  const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
+  // A run's page names the part that it shows, which the URL may leave to a default that changes.
+  const page = document.getElementById("run")?.dataset.address ?? location.pathname + location.search;
+  const address = main.dataset.refresh === "0" ? stripOnly : page;
   const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
   if (tag) headers["If-None-Match"] = tag;
   const signal = AbortSignal.timeout(20000);
@@ -1545,7 +1529,7 @@ let attempt = `a${log.dataset.attempt}:`;
 const isJoint = log.dataset.attempt === "0";
 let connection = "";
 
-const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
+const viewLines = () => Math.ceil(Math.max(320, innerHeight - 300) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
 function shiftTimes(root, by = offset) {
@@ -1666,6 +1650,7 @@ function showTarget() {
 }
 
 function mark(line) {
+  lines.querySelector("[aria-current]")?.removeAttribute("aria-current");
   lines.querySelector(".target")?.classList.remove("target");
   line.classList.add("target");
 }
@@ -1686,15 +1671,21 @@ async function loadEarlier(link) {
     }
     showTarget();
     address = response.headers.get("Link")?.match(/<(.*)>/)[1];
-    if (address) link.search = new URL(address, location).search;
+    const [next, page] = [new URL(address ?? link, location), new URL(link)];
+    for (const name of ["before", "below"]) page.searchParams.set(name, next.searchParams.get(name) ?? "");
+    link.href = page;
   }
   if (!address) link.remove();
 }
 
-// A link to a line includes its attempt, which may differ from the one that the page shows.
-const wanted = location.hash.match(/^#a(\d+):/)?.[1];
-if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
-  location.replace(`?attempt=${wanted}${location.hash}`);
+// A link to a line includes its attempt, which may differ from the one that the page shows. A line of a
+// joint log includes its execution.
+const [, part, wanted] = location.hash.match(/^#(\w*)a(\d+):/) ?? [];
+const here = new URL(location);
+const [name, value] = part ? ["part", here.pathname.split("/").at(-1)] : ["attempt", wanted];
+if (wanted && (part ? !isJoint : wanted !== log.dataset.attempt) && !here.searchParams.has(name)) {
+  here.searchParams.set(name, value);
+  location.replace(here);
 }
 shiftTimes(lines);
 document.addEventListener("zonechange", () => {
@@ -1703,12 +1694,14 @@ document.addEventListener("zonechange", () => {
 });
 for (const block of lines.children) sized(block);
 showTarget();
+if (!location.hash) lines.querySelector("[aria-current]")?.scrollIntoView({ block: "center" });
 const wrap = document.getElementById("wrap");
 wrap.addEventListener("change", () => lines.classList.toggle("unwrapped", !wrap.checked));
 lines.addEventListener("click", ({ target }) => {
   if (target.nodeName !== "TIME") return;
   mark(target.parentElement);
-  history.replaceState(null, "", `#${target.parentElement.id}`);
+  const page = document.getElementById("run").dataset.address;
+  history.replaceState(null, "", `${page}#${target.parentElement.id}`);
 });
 if (log.dataset.follow) {
   follow(log, {
@@ -1780,8 +1773,16 @@ function revealStep(graph) {
   graph.scrollBy(box.left - frame.left - (frame.width - box.width) / 2, 0);
 }
 
+function revealLane(lane) {
+  const list = document.getElementById("lanes");
+  const isHidden = lane.offsetTop + lane.offsetHeight > list.clientHeight;
+  if (isHidden) list.scrollTop = lane.offsetTop - list.clientHeight / 2;
+}
+
 localize(document);
 document.querySelectorAll(".flow").forEach(revealStep);
+addEventListener("toggle", ({ target }) => target.querySelectorAll(".flow").forEach(revealStep), true);
+document.querySelectorAll(".lane[aria-current]").forEach(revealLane);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 try {
   // The next user of this tab must not receive the drafts of the previous one.
@@ -2090,6 +2091,64 @@ export function write({ preset, every, minute, time, days, day }) {
     default:
       return `${clock} * * ${writeDays(days)}`;
   }
+}
+
+"""###),
+("runs.css", ###"""
+/* A run's page: its parts beside the selected part's log. Both scroll by themselves, and fit one screen. */
+#run { display: flex; align-items: start; gap: 16px; margin: 12px 0; --height: max(420px, 100vh - 220px) }
+#callouts:not(:empty) + #run { --height: max(400px, 100vh - 310px) }
+#output { display: flex; flex: 1; flex-direction: column; gap: 6px; max-height: var(--height); margin: 0 }
+#output > :empty:not(#log) { display: none }
+#output > :is(.heading, .tabs, .empty) { margin: 0 }
+#output h2 .badge { margin-left: 4px }
+#output [data-key=about] { flex: none; max-height: 64px; overflow: auto }
+#output #log { flex: 0 1 auto; min-height: 36px; max-height: none }
+#log-tools .filter { flex: 1 1 160px; margin: 0 }
+#log-tools .filter input { font-family: inherit }
+#log-tools .button { font-size: 12px }
+#later { padding: 4px 12px }
+#lines [aria-current] { background: color-mix(in srgb, var(--waiting) 18%, transparent); outline: none }
+h1 .muted { font-size: 14px; font-weight: 400 }
+h1 .muted time { margin-left: 4px }
+td .muted > .id { color: inherit }
+
+/* The list of parts. A row's bar and duration have fixed widths, so that they line up at every depth. */
+#lanes {
+  position: relative; flex: 0 0 clamp(300px, 33%, 440px); min-width: 0; max-height: var(--height);
+  padding: 4px; overflow: auto; border: 1px solid var(--line); border-radius: var(--radius);
+  background: var(--page);
+}
+#lanes div { margin-left: 13px; padding-left: 2px; border-left: 1px solid var(--line) }
+#lanes .tabs { gap: 2px; margin: 4px; font-size: 12px }
+#lanes .tabs a { padding: 2px 6px }
+#lanes .hint { padding: 8px }
+.lane {
+  display: grid; grid-template-columns: minmax(0, 1fr) clamp(64px, 10vw, 150px) 64px; align-items: center;
+  gap: 8px; min-height: calc(var(--row) - 4px); padding: 2px 8px; border-radius: 6px;
+  color: inherit; text-decoration: none; outline-offset: -2px;
+}
+.lane:hover { background: var(--panel) }
+.lane[aria-current] {
+  background: color-mix(in srgb, var(--link) 10%, var(--page)); box-shadow: inset 3px 0 var(--link);
+}
+.lane[aria-current] bdi { font-weight: 600 }
+.lane > :first-child { overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
+.lane > :first-child .muted { font-size: 12px }
+.lane > :last-child {
+  color: var(--muted); font-size: 12px; line-height: 14px; text-align: right; overflow-wrap: normal;
+}
+.lane span > svg {
+  width: 12px; height: 12px; margin-right: 2px; vertical-align: -1px; fill: none; stroke: var(--tone);
+  stroke-width: 1.8; stroke-linecap: round; stroke-linejoin: round;
+}
+.lane > svg { width: 100%; height: 8px; border-radius: 2px; fill: var(--tone) }
+.lane .wait { fill: color-mix(in srgb, var(--edge) 40%, var(--page)) }
+@media (max-width: 860px) {
+  #run { flex-direction: column; align-items: stretch }
+  #lanes { flex: none; max-height: 36vh }
+  #output { flex: none; max-height: 90vh }
+  .lane { grid-template-columns: minmax(0, 1fr) 24vw 64px }
 }
 
 """###),

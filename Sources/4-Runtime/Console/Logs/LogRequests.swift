@@ -11,13 +11,16 @@ enum LogRequests {
   /// The log that the URL names: that of one attempt, or the joint log of a flow.
   private struct Source: Sendable {
     let context: RequestContext
+    let execution: String
     /// 0 for a joint log.
     let attempt: UInt32
     let isJoint: Bool
     var stream: LogLine.Stream { context.input["stream"] == "stderr" ? .stderr : .unspecified }
 
-    init(_ context: RequestContext, attempt: UInt32? = nil, isJoint: Bool? = nil) {
-      self.context = context
+    init(
+      _ context: RequestContext, of id: String? = nil, attempt: UInt32? = nil, isJoint: Bool? = nil
+    ) {
+      (self.context, execution) = (context, id ?? context.name)
       self.isJoint = isJoint ?? (context.input["parts"] == "1")
       self.attempt = self.isJoint ? 0 : attempt ?? UInt32(context.input["attempt"]) ?? 0
     }
@@ -27,7 +30,7 @@ enum LogRequests {
         .with("stream", context.input["stream"])
     }
 
-    var log: Link { .execution(context.name) / "log" }
+    var log: Link { .execution(execution) / "log" }
 
     func tail(before place: LogTail.Place, maximum: Int, bytes: Int) async throws -> LogTail {
       let list = { try await page($0, $1) }
@@ -41,43 +44,46 @@ enum LogRequests {
       try await context.read(
         Methods.ExecutionService.listLogs,
         ListLogsRequest(
-          execution: context.name, attempt: attempt, stream: stream, pageSize: size,
+          execution: execution, attempt: attempt, stream: stream, pageSize: size,
           pageToken: token, tail: tail, parts: isJoint))
     }
   }
 
-  /// Shows the joint log of a flow, unless the URL selects one of the parent's own attempts.
+  /// Returns the log of `execution` and its tools, for the page of `run`.
   static func section(
-    _ execution: Execution, attempt: UInt32, isFlow: Bool, _ context: RequestContext
+    _ execution: Execution, attempt: UInt32, isJoint: Bool, in run: Execution, at page: Link,
+    _ context: RequestContext
   ) async throws -> HTML {
-    let isJoint = isFlow && (context.input["attempt"].isEmpty || execution.attempt == 0)
-    let source = Source(context, attempt: attempt, isJoint: isJoint)
-    let whole: HTML =
-      #"<a class="button" href="\#(context.here.withoutQuery)">Include children</a>"#
+    let source = Source(context, of: execution.id, attempt: attempt, isJoint: isJoint)
     let isFiltered = source.stream == .stderr
-    let other = context.here.withoutQuery.with("attempt", context.input["attempt"])
-      .with("stream", isFiltered ? "" : "stderr")
-    let tools: HTML = """
-      <div class="actions"><span id="log-state" data-keep></span>\(if: isFlow && !isJoint, whole)\
-      <a class="button" href="\(other)">\(isFiltered ? "All output" : "Only stderr")</a>\
-      <label class="button scripted">\
-      <input type="checkbox" id="wrap" checked autocomplete="off"> Wrap</label>\
-      <a class="button" href="\(source.link(source.log))">Download</a></div>
-      """
-    let title = execution.attempt > 1 && !isJoint ? "Log of attempt \(attempt)" : "Log"
-    let head: HTML = #"<div class="heading"><h2>\#(title)</h2>\#(tools)</div>"#
     // A refresh does not change the log lines.
     let lines: HTML =
       context.purpose == .refresh
-      ? #"<div id="log" data-keep></div>"# : try await view(execution, source)
-    return #"<section id="output">\#(head)\#(lines)</section>"#
+      ? #"<div id="log" data-keep></div>"# : try await view(execution, source, at: page)
+    return """
+      <div class="actions" id="log-tools"><form class="filter" role="search" aria-label="Log" \
+      action="\(Link("logs"))"><input type="hidden" name="execution" \
+      value="\(run.id)"><input name="q" type="search" required \
+      aria-label="Search this run's logs" placeholder="Search this run's logs"></form><span \
+      id="log-state" data-keep></span><a class="button" \
+      href="\(page.with("stream", isFiltered ? "" : "stderr"))">\(isFiltered ? "All output" : "Only stderr")</a>\
+      <label class="button scripted"><input type="checkbox" id="wrap" checked autocomplete="off"> \
+      Wrap</label><a class="button" href="\(source.link(source.log))">Download</a></div>\(lines)
+      """
   }
 
-  private static func view(_ execution: Execution, _ source: Source) async throws -> HTML {
+  private static func view(_ execution: Execution, _ source: Source, at page: Link) async throws
+    -> HTML
+  {
     let place = LogTail.Place(source.context.input)
-    let tail: LogTail
+    let target = source.isJoint ? nil : UInt64(source.context.input["line"])
+    var tail: LogTail
+    var isAtEnd = place == LogTail.Place()
     do {
       tail = try await source.tail(before: place, maximum: 200, bytes: 32 << 10)
+      if let target, tail.earlier != nil, target < tail.lines.first?.offset ?? .max {
+        (tail, isAtEnd) = (try await LogTail(around: target, list: source.page), false)
+      }
     } catch let problem as HTTPProblem where problem.failure.reason == .logUnavailable {
       return #"<div id="log" data-keep><div id="lines">\#(problem.failure.message)</div></div>"#
     }
@@ -85,20 +91,25 @@ enum LogRequests {
     let isLive =
       source.isJoint
       ? tail.isOpen : !execution.state.hasEnded && source.attempt >= execution.attempt
-    if isLive, place == LogTail.Place() {
+    if isLive, isAtEnd {
       let follow = source.link(source.log / "follow")
       attributes = #" data-follow="\#(follow)" data-position="\#(value: tail.followPosition)""#
     }
+    let here = source.link(page)
     let earlier = tail.earlier.map { place -> HTML in
       """
-      <a id="earlier" href="\(place.added(to: source.link(.execution(execution.id))))" \
+      <a id="earlier" href="\(place.added(to: here))" \
       data-more="\(place.added(to: source.link(source.log / "earlier")))">Earlier lines</a>
       """
     }
+    let later = HTML.line(
+      tail.later.map { .link("Later lines", here.with("line", String($0))) },
+      .link("End of the log", here))
+    let lines = LogText.blocks(tail.lines, of: source.context.name, target: target)
     return """
       <div id="log" data-keep role="region" aria-label="Log lines" tabindex="0" \
       data-attempt="\(source.attempt)" data-time="\(tail.lines.last?.time?.stamp ?? "")"\(attributes)>\
-      <div>\(earlier)<div id="lines">\(LogText.blocks(tail.lines))</div></div></div>
+      <div>\(earlier)<div id="lines">\(lines)</div>\(if: !isAtEnd, #"<p id="later">\#(later)</p>"#)</div></div>
       """
   }
 
@@ -107,8 +118,9 @@ enum LogRequests {
     let source = Source(context)
     let tail = try await source.tail(
       before: LogTail.Place(context.input), maximum: 4_000, bytes: 512 << 10)
-    var response = Body(LogText.blocks(tail.lines).bytes, compresses: false).response(
-      to: HTTPFields())
+    var response = Body(LogText.blocks(tail.lines, of: context.name).bytes, compresses: false)
+      .response(
+        to: HTTPFields())
     if let place = tail.earlier {
       response.headers[.named("Link")] = "<\(place.added(to: context.here).text)>; rel=\"prev\""
     }
@@ -133,7 +145,7 @@ enum LogRequests {
           guard case .line(let line) = try FollowExecutionResponse(decoding: item.message).item,
             stream == .unspecified || stream == line.stream
           else { continue }
-          piece.markup += LogText.line(line)
+          piece.markup += LogText.line(line, of: context.name)
         }
         return piece
       }

@@ -1,4 +1,5 @@
 import Messages
+import Units
 
 /// The last lines of a log before a given position, and the position from which to read
 /// earlier lines.
@@ -21,6 +22,8 @@ struct LogTail {
   private(set) var lines: [LogLine] = []
   /// The position of the earlier lines, or nil if the log begins with `lines`.
   private(set) var earlier: Place?
+  /// The offset of the next line, if `lines` were read around an offset and more follow.
+  private(set) var later: UInt64?
   private(set) var followPosition = ""
   /// Whether a joint log may still grow.
   private(set) var isOpen = false
@@ -70,6 +73,37 @@ struct LogTail {
       place.token = page.nextPageToken
       earlier = place.token.isEmpty ? nil : place
       if earlier == nil || lines.count >= maximum || room <= 0 { return }
+    }
+  }
+
+  /// Reads up to 100 lines on each side of an offset, with at most seven calls in a log of any length.
+  init(
+    around offset: UInt64,
+    list: (_ token: String, _ chunks: UInt32, _ tail: Bool) async throws -> ListLogsResponse
+  ) async throws {
+    // ListLogs has no field for an offset, but its page tokens begin with one: see `LogPage`.
+    func token(tail: Bool) async throws -> String {
+      let sample = try await list("", 1, tail).nextPageToken
+      return sample.isEmpty ? "" : RecordID(offset &+ 2).text + sample.suffix(13)
+    }
+    let back = try await token(tail: true)
+    self = try await LogTail(
+      before: Place(token: back, below: offset &+ 1), maximum: 100, bytes: 16 << 10
+    ) {
+      try await list($0, $1, true)
+    }
+    // The chunk with the offset has later lines too.
+    let (own, next) = (
+      try await list(back, 1, true), try await list(token(tail: false), 101, false)
+    )
+    var room = 16 << 10
+    for (index, line) in (own.lines + next.lines).filter({ $0.offset > offset }).enumerated() {
+      guard index < 100, room > 0 else {
+        later = line.offset
+        return
+      }
+      lines.append(line)
+      room -= line.text.utf8.count
     }
   }
 }

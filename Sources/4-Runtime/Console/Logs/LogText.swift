@@ -7,30 +7,38 @@ enum LogText {
   /// The number of lines in a block. Browsers lay out only the blocks that are in view.
   static let blockLines = 500
 
-  static func blocks(_ all: [LogLine]) -> HTML {
+  /// - Parameter run: the execution on whose page the lines of a joint log select their parts.
+  /// - Parameter target: an offset within the line to highlight.
+  static func blocks(_ all: [LogLine], of run: String = "", target: UInt64? = nil) -> HTML {
     let lines = all.indices.filter {
       $0 + 1 == all.count || !all[$0].isOverwritten(by: all[$0 + 1])
     }
     .map { all[$0] }
+    // If the target was an earlier state of a progress bar, the state that replaced it is shown.
+    let marked = target.flatMap { target in
+      lines.first { target <= $0.offset || target < $0.endOffset }
+    }
     return HTML(
       stride(from: 0, to: lines.count, by: blockLines).map {
-        "<pre>\(lines[$0...].prefix(blockLines).map(line))</pre>"
+        "<pre>\(lines[$0...].prefix(blockLines).map { line($0, of: run, isTarget: $0.offset == marked?.offset) })</pre>"
       })
   }
 
   /// Renders one line. Its ID, such as `a2:18234`, consists of the attempt and the offset of its
   /// first byte. In a joint log, the ID begins with that of the execution.
-  static func line(_ line: LogLine) -> HTML {
+  static func line(_ line: LogLine, of run: String, isTarget: Bool = false) -> HTML {
     let look: HTML =
       line.stream == .stderr
       ? #" class="stderr""# : line.stream == .system ? #" class="system""# : ""
     let gap: HTML =
       !line.followsUnexplainedGap ? "" : remark("\(line.droppedBytes.of("byte")) of output omitted")
+    let page = Link.execution(run).with("part", line.execution)
     let part: HTML =
-      line.part.isEmpty
-      ? "" : #"<a class="part" href="\#(Link.execution(line.execution))">\#(line.source)</a> "#
+      line.part.isEmpty ? "" : #"<a class="part" href="\#(page)">\#(line.source)</a> "#
+    // The browser scrolls to an element with `autofocus`, even without JavaScript.
     return """
-      \(gap)<span id="\(line.execution)a\(line.attempt):\(line.offset)"\(look)\(redrawing(line))>\
+      \(gap)<span id="\(line.execution)a\(line.attempt):\(line.offset)"\(look)\(redrawing(line))\
+      \(if: isTarget, #" aria-current="true" tabindex="-1" autofocus"#)>\
       <time>\(clock(line.time))</time>\(part)\(coloured(line.text))\n</span>
       """
   }

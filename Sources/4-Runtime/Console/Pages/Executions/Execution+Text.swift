@@ -32,6 +32,8 @@ extension Execution {
       ? Badge.html("CANCELLING", .waiting) : Badge.html(state: shownState)
   }
 
+  var dismissal: HTML { dismissed ? Badge.html("Dismissed", .quiet) : "" }
+
   /// The name of the state to show. A flow in progress is BLOCKED in the API.
   var shownState: String { isPausedFlow ? "PAUSED" : isRunningFlow ? "RUNNING" : state.word }
 
@@ -56,8 +58,8 @@ extension Execution {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }
     let next: HTML? = requeuedAs.isEmpty ? nil : "run again as \(HTML.execution(requeuedAs))"
-    return .line(
-      state == .completed ? nil : failedPart?.html(bytes: 160) ?? ending(bytes: 160), next)
+    let cause = failedPart.map { "Failed at \($0.html(in: id, bytes: 160))" as HTML }
+    return .line(state == .completed ? nil : cause ?? ending(bytes: 160), next)
   }
 
   /// Returns the reason why the execution ended, followed by the last attempt's error.
@@ -87,9 +89,9 @@ extension Execution {
     }
     switch origin {
     case .boot: return "Started at host boot"
-    case .requeue: return "Rerun of \(HTML.execution(requeuedFrom))"
+    case .requeue: return "Rerun of \(HTML.link("an earlier run", .execution(requeuedFrom)))"
     case .event: return "Started by event \(HTML.id(causation, .event(causation)))"
-    case .handler: return "Started by execution \(HTML.execution(causation))"
+    case .handler: return "Started by \(HTML.link("another execution", .execution(causation)))"
     default:
       let isAnonymous = creator.isEmpty || creator == "anonymous"
       return "Started manually\(if: !isAnonymous, " by \(HTML.person(creator))")"

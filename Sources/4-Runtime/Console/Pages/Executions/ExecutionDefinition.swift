@@ -13,7 +13,6 @@ enum ExecutionDefinition {
   static func html(_ execution: Execution, _ context: RequestContext) async throws -> HTML {
     let command = Passwords.hiding(inText: execution.command)
     let block: HTML = command.isEmpty ? "" : #"<pre class="document">\#(command)</pre>"#
-    // A long script would push the log out of view.
     let isLong = command.utf8.count > 1_000 || command.utf8.count { $0 == 0x0A } > 8
     let values = try await context.parameterSection(of: execution)
     return try await changes(execution, context) + values
@@ -29,7 +28,7 @@ enum ExecutionDefinition {
       GetExecutionChangesRequest(execution: execution.id))
     guard let found, !found.lastSuccess.isEmpty else { return "" }
     let success = HTML.line(
-      "Last success: \(HTML.execution(found.lastSuccess))", .time(found.lastSuccessTime),
+      "Last success: \(HTML.link(markup: .time(found.lastSuccessTime), .execution(found.lastSuccess)))",
       found.lastSuccessHost.isEmpty ? nil : "on \(found.lastSuccessHost)")
     let remark: HTML =
       found.incomplete

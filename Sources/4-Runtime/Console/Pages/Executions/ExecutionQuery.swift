@@ -16,7 +16,7 @@ struct ExecutionQuery {
     View(key: "running", title: "Running", term: "state = RUNNING", counts: ["RUNNING"]),
     View(key: "waiting", title: "Waiting", term: FilterText.waiting, counts: ["WAITING"]),
     View(key: "blocked", title: "Blocked", term: "state = BLOCKED"),
-    View(key: "dead", title: "Unacknowledged failures", term: "dead_letter = true"),
+    View(key: "dead", title: "Unresolved failures", term: "dead_letter = true"),
     View(
       key: "failed", title: "Failed", term: FilterText.unsuccessful,
       counts: ["FAILED", "TIMEOUT", "EXPIRED"]),
@@ -37,6 +37,11 @@ struct ExecutionQuery {
   /// The filter terms from the page's controls.
   let terms: [String]
   let isOldestFirst: Bool
+  /// Whether the list includes steps, hosts, items and children.
+  let showsParts: Bool
+  /// The term that also omits the steps and children that run other jobs, which `omit_parts` keeps. It is
+  /// empty if the list may lack their parents, because those belong to another job or module.
+  let topLevelTerm: String
 
   init(_ context: RequestContext) async throws {
     let (bar, state) = (SearchBar(context.input), context.input["state"])
@@ -54,6 +59,13 @@ struct ExecutionQuery {
         view?.term ?? FilterText.term("state", state.uppercased()),
       ] + time.terms("create_time")
     isOldestFirst = context.input["order"] == "create_time"
+    let all = FilterText.terms(of: FilterText.all(terms.filter { $0 != view?.term } + [typed]))
+    let used = Set(all.flatMap { $0.split(separator: " OR ") }.map { $0.prefix { $0.isLetter } })
+    // Only parts have errors, hosts and workers, and the overview's counts by state include them.
+    let needsParts = !used.isSubset(of: ["job", "module", "schedule", "backfill", "create", "dead"])
+    showsParts = Bool(context.input["parts"]) ?? needsParts
+    let seesParents = used.isDisjoint(with: ["job", "module"]) && context.overCluster.may(.viewer)
+    topLevelTerm = !showsParts && seesParents ? "NOT parent:*" : ""
   }
 
   /// Converts words to a filter. Job names and errors each have an index, but a search in both

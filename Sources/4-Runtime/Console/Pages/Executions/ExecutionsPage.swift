@@ -4,21 +4,32 @@ import Units
 /// `/executions`: the list of executions. The URL holds the query, and bulk actions use the same
 /// query.
 enum ExecutionsPage {
+  private static let inProgress = "state = RUNNING OR state = BLOCKED"
+  private static let maxCounted: UInt32 = 100
+
   static func render(_ context: RequestContext) async throws -> Page {
     let query = try await ExecutionQuery(context)
     let (first, later) = (context.here.firstPage, query.time.pinning(context.here))
     var listing = Listing(
       context, at: later, typed: query.typed, within: query.terms, problem: query.time.problem)
+    // A flow in progress is BLOCKED, like an execution that waits for approval.
+    let states = FilterText.terms(of: listing.filter)
+    let runsOnly = !query.showsParts && states.contains("state = RUNNING")
+    let filter =
+      runsOnly ? FilterText.replacingState(in: listing.filter, with: inProgress) : listing.filter
     let list: ListExecutionsResponse = try await listing.read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(
-        pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter,
-        orderBy: query.isOldestFirst ? "create_time asc" : ""), context)
-    let isWaitingView = FilterText.terms(of: listing.filter).contains(FilterText.waiting)
-    let shown = list.executions.filter { !isWaitingView || !$0.isRunningFlow }
-    let omitted = list.executions.count - shown.count
-    let blocked = FilterText.replacingState(in: listing.filter, with: "state = BLOCKED")
-    let flows = HTML.link("\(omitted.of("running flow"))", .executions(where: blocked))
+        pageSize: Listing.pageSize, pageToken: listing.pageToken,
+        filter: FilterText.all([filter, query.topLevelTerm]),
+        orderBy: query.isOldestFirst ? "create_time asc" : "", omitParts: !query.showsParts),
+      context)
+    let shown = list.executions.filter {
+      runsOnly
+        ? $0.shownState == "RUNNING" : !states.contains(FilterText.waiting) || !$0.isRunningFlow
+    }
+    let omitted = runsOnly ? 0 : list.executions.count - shown.count
+    let flows = HTML.link("\(omitted.of("running flow"))", Link.executions.with("state", "running"))
     let omission: HTML = omitted == 0 ? "" : "<p>This page omits \(flows).</p>"
     var rows = table(shown, within: query.typed, at: first, changes: .held, context)
     rows.order = (query.isOldestFirst ? "create_time" : "create_time desc", first)
@@ -28,12 +39,9 @@ enum ExecutionsPage {
     rows.ticks(
       name: "id", actions: possible.map { ($0.verb + "…", $0.link / "ticked") },
       kept: [Parameters.Pair(name: Form.backName, value: context.here.text)])
-    var actions = [context.button("Operations", .operations, for: .viewer)]
     // Bulk actions need a filter, because the API rejects an action on all executions.
-    if listing.filter != context.moduleTerm {
-      actions += possible.map {
-        context.button($0.verbForAll + "…", $0.link.with("filter", listing.filter))
-      }
+    let actions = (listing.filter == context.moduleTerm ? [] : possible).map {
+      context.button($0.verbForAll + "…", $0.link.with("filter", listing.filter))
     }
     let bar = SearchBar(context.input)
     let isUnfinished = list.note?.stoppedEarly == true
@@ -41,14 +49,17 @@ enum ExecutionsPage {
     return Page(
       "Executions", refresh: readsMany ? Page.slowRefresh : 1,
       [
-        .heading("Executions", actions: actions),
-        views(
-          query, listing, list.counts, status: try? await context.status(), at: first
-        ),
+        .heading(
+          "Executions", actions: Array(actions.prefix(2)),
+          menu: actions.dropFirst(2) + [context.button("Operations", .operations, for: .viewer)]),
+        #"<div class="heading">"#, try await views(query, listing, list.counts, at: first, context),
+        .link(
+          query.showsParts ? "Hide steps and hosts" : "Show steps and hosts",
+          first.with("parts", String(!query.showsParts))), "</div>",
         bar.html(
           .executions, listing,
           example: #"Search job names and errors, or filter: labels.vm = "db1""#,
-          kept: ["state", "order"],
+          kept: ["state", "order", "parts"],
           [bar.job, bar.text("host", "Host", example: "Any host"), query.time.html]),
         query.search.isFilter && !listing.isRefused ? terms(query.typed, at: first) : "",
         SearchBar.unfinished(
@@ -90,12 +101,12 @@ enum ExecutionsPage {
     showsJob: Bool = true, changes: Table.Changes = .shown, _ context: RequestContext
   ) -> Table {
     let title =
-      executions.allSatisfy { $0.why.isEmpty && $0.backfilledTime == nil } ? "Labels" : "Details"
+      executions.allSatisfy { $0.why.isEmpty && $0.backfilledTime == nil && $0.parent.isEmpty }
+      ? "Labels" : "Details"
     var columns: [Table.Column] = [
-      "State", "Execution", .init(title, .wide), .init("Attempts", .minor),
-      .init("Worker", .minor),
-      Table.Column("Created", .plain).sorted(by: "create_time", descendingFirst: true),
-      .init("Duration", .number),
+      "State", Table.Column("Created", .plain).sorted(by: "create_time", descendingFirst: true),
+      .init(title, .wide), .init("Attempts", .minor), .init("Worker", .minor),
+      .init("Duration", .number), "ID",
     ]
     if showsJob { columns.insert("Job", at: 1) }
     var table = Table("executions", changes: changes, columns)
@@ -109,14 +120,13 @@ enum ExecutionsPage {
       }
       let more = execution.labels.count > 3 ? HTML.muted("+\(execution.labels.count - 3)") : ""
       var cells: [HTML] = [
-        execution.badge, .execution(execution.id),
+        "\(execution.badge) \(execution.dismissal)",
+        .link(markup: .exactTime(execution.createTime), .execution(execution.id)),
         HTML(
-          [
-            .line(execution.backfilledTime, execution.why, .muted(execution.indexInFlow)), labels,
-            more,
-          ], separator: " "),
+          [.line(execution.indexInFlow, execution.backfilledTime, execution.why), labels, more],
+          separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
-        .exactTime(execution.createTime), .duration(execution.age(at: context.now)),
+        .duration(execution.age(at: context.now)), .muted(.execution(execution.id)),
       ]
       if showsJob {
         let only: HTML = """
@@ -134,26 +144,57 @@ enum ExecutionsPage {
   /// Returns the state tabs. Their counts cover the whole cluster, so they are shown only if no
   /// other filter applies.
   private static func views(
-    _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], status: ClusterStatus?,
-    at page: Link
-  ) -> HTML {
+    _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], at page: Link,
+    _ context: RequestContext
+  ) async throws -> HTML {
     let rest = FilterText.replacingState(in: listing.filter, with: "")
     let asked = Set(FilterText.terms(of: listing.filter)).subtracting(FilterText.terms(of: rest))
     let typed =
       query.search.isFilter ? FilterText.replacingState(in: query.typed, with: "") : listing.typed
     let base = page.with("filter", listing.isRefused ? "" : typed)
-    let blocked: UInt64? = status?.queues.reduce(0) { $0 + $1.blocked }
-    let ofStatus = ["dead": status?.deadLetters, "blocked": blocked]
+    var numbers: [String: String] = [:]
+    if rest.isEmpty, !counts.isEmpty {
+      let status = try? await context.status()
+      numbers = query.showsParts ? totals(counts, status) : try await runCounts(query, context)
+      numbers["dead"] = status?.deadLetters.grouped
+    }
     return .tabs(
       "States",
       ExecutionQuery.views.map { view in
-        let sum = counts.filter { view.counts.contains($0.name) }.reduce(0) { $0 + $1.count }
-        let flows = counts.first { view.key == "waiting" && $0.name == "RUNNING_FLOWS" }?.count ?? 0
-        let count = ofStatus[view.key] ?? (view.counts.isEmpty ? nil : sum - min(sum, flows))
-        let number = rest.isEmpty && !counts.isEmpty ? count?.grouped : nil
-        let label: HTML = "\(view.title) \(HTML.muted(.text(number ?? "")))"
+        let label: HTML = "\(view.title) \(HTML.muted(.text(numbers[view.key] ?? "")))"
         return (label, base.with("state", view.key), asked == Set(FilterText.terms(of: view.term)))
       })
+  }
+
+  /// Returns the number of executions in each view, including the parts of runs.
+  private static func totals(_ counts: [Count], _ status: ClusterStatus?) -> [String: String] {
+    var numbers: [String: String] = [:]
+    for view in ExecutionQuery.views where !view.counts.isEmpty {
+      let sum = counts.filter { view.counts.contains($0.name) }.reduce(0) { $0 + $1.count }
+      let flows = counts.first { view.key == "waiting" && $0.name == "RUNNING_FLOWS" }?.count ?? 0
+      numbers[view.key] = (sum - min(sum, flows)).grouped
+    }
+    numbers["blocked"] = status?.queues.reduce(UInt64(0)) { $0 + $1.blocked }.grouped
+    return numbers
+  }
+
+  /// Counts the running, waiting and failed runs up to a limit, because the node's counts include parts.
+  private static func runCounts(_ query: ExecutionQuery, _ context: RequestContext) async throws
+    -> [String: String]
+  {
+    guard !query.topLevelTerm.isEmpty else { return [:] }
+    func count(_ list: ListExecutionsResponse, _ isCounted: (Execution) -> Bool) -> String {
+      let count = list.executions.count(where: isCounted)
+      return list.nextPageToken.isEmpty ? count.grouped : count == 0 ? "" : "\(count)+"
+    }
+    let live = try await context.executions(
+      FilterText.waiting + " OR state = RUNNING", query.topLevelTerm, maximum: maxCounted)
+    let failed = try await context.executions(
+      FilterText.unsuccessful, query.topLevelTerm, maximum: maxCounted)
+    return [
+      "running": count(live) { $0.shownState == "RUNNING" },
+      "waiting": count(live) { $0.shownState != "RUNNING" }, "failed": count(failed) { _ in true },
+    ]
   }
 
   /// Returns a chip for each term of a compound filter. Clicking a chip removes its term.

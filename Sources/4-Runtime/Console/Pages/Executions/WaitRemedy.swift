@@ -6,8 +6,8 @@ import Units
 enum WaitRemedy {
 
   static func callout(_ execution: Execution, _ context: RequestContext) async throws -> HTML {
-    guard let waiting = execution.waiting, waiting.reason != .notBefore else { return "" }
-    guard !execution.isRunningFlow else { return .callout(.running, execution.why) }
+    guard let waiting = execution.waiting, waiting.reason != .notBefore, !execution.isRunningFlow
+    else { return "" }
     let details = try await details(waiting.reason, execution, context)
     return .callout(
       .waiting, "<p>\(waiting.html(bytes: 2_000))</p>\(details)",

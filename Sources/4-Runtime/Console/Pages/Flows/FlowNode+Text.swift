@@ -33,6 +33,9 @@ extension FlowNode {
   var badge: HTML { Badge.html(stateText, phase.look) }
   var linkedTitle: HTML { id.isEmpty ? .excerpt(title) : .link(title, .execution(id)) }
 
+  /// Whether the user may not see the node's job.
+  var isHidden: Bool { execution?.job == "" }
+
   var why: HTML {
     if treatedAsDone { return .excerpt(Passwords.hiding(inText: doneNote), bytes: 1_024) }
     if kept { return .muted("Reused from an earlier run") }
@@ -42,52 +45,46 @@ extension FlowNode {
       ? "No worker on this host can run the job" : execution?.why ?? ""
   }
 
-  /// The reason for the node's state, its host, and its outputs.
-  var details: HTML {
-    .line(
-      why, hostText.map { .muted(.excerpt($0)) },
-      .labels(Passwords.hiding(inVariables: outputs).map(\.onOneLine)))
-  }
-
   var noun: String {
     itemNumber > 0 ? "Item" : !step.isEmpty ? "Step" : host.isEmpty ? "Part" : "Host"
   }
+
+  var plural: String { noun == "Part" ? "Children" : noun + "s" }
 
   var waveName: String { kept ? "Reused" : canary ? "Canary" : "Wave \(wave)" }
 }
 
 extension FailedPart {
-  /// The path may contain the beginning of an item, which may be a password.
-  var link: HTML {
+  /// Returns the part, with a link that selects it in its run, and the cause of its failure.
+  func html(in run: String, bytes maximum: Int) -> HTML {
+    // The path may contain the beginning of an item, which may be a password.
     let name = HTML.excerpt(Passwords.hiding(inText: path))
-    return execution.isEmpty ? "<b>\(name)</b>" : .link(markup: name, .execution(execution))
+    let cause: HTML =
+      error.isEmpty
+      ? .text(DisplayName.of(endReason.isEmpty ? state.word : endReason))
+      : .excerpt(DisplayName.error(error), bytes: maximum)
+    return "\(HTML.link(markup: name, Link.execution(run).with("part", execution))): \(cause)"
   }
-
-  private func cause(bytes maximum: Int) -> HTML {
-    guard error.isEmpty else { return .excerpt(DisplayName.error(error), bytes: maximum) }
-    return .text(DisplayName.of(endReason.isEmpty ? state.word : endReason))
-  }
-
-  /// The part with a link to it, and the cause of its failure.
-  func html(bytes maximum: Int) -> HTML { "Failed at \(link): \(cause(bytes: maximum))" }
-
-  var callout: HTML { .callout(.failed, html(bytes: 2_000)) }
 }
 
 extension Execution {
   /// Whether the execution has children and has not run a handler of its own.
   var isOnlyParent: Bool { children > 0 && attempt == 0 }
 
-  /// A phrase such as `host hv04 of 0000000D80001`. It is empty if the execution has no parent.
-  var indexInFlow: HTML {
-    guard !parent.isEmpty else { return "" }
-    guard !step.isEmpty else {
-      let role: HTML = host.isEmpty ? "child" : "host \(HTML.excerpt(host))"
-      return "\(role) of \(HTML.execution(parent))"
-    }
-    let forHost: HTML = host.isEmpty ? "" : ", for host \(HTML.excerpt(host))"
-    return "step \(step) of \(HTML.execution(parent))\(forHost)"
+  /// The ID of the run that the execution is a part of. Older runs record only the parent.
+  var topLevelID: String? { parent.isEmpty ? nil : run.isEmpty ? parent : run }
+
+  /// The page of the execution's run, with the execution selected.
+  var linkInRun: Link { Link.execution(topLevelID ?? id).with("part", id) }
+
+  /// What the execution is within its run, such as `step check for host web1`.
+  var role: HTML {
+    guard !step.isEmpty else { return host.isEmpty ? "a child" : "host \(HTML.excerpt(host))" }
+    return "step \(step)\(if: !host.isEmpty, " for host \(HTML.excerpt(host))")"
   }
+
+  /// The execution's role with a link to its run. It is empty if the execution has no parent.
+  var indexInFlow: HTML { parent.isEmpty ? "" : "\(role) of \(HTML.link("a run", linkInRun))" }
 }
 
 extension Target {

@@ -34,31 +34,13 @@ struct HostGrid {
       wantsNames ? "Hide names" : "Show names",
       view.with("from", first == 0 ? "" : String(first)).with("names", wantsNames ? "" : "true"))
     return """
-      \(tabs(current: phase))\(Self.alerts(chosen, of: parent))\
+      \(Self.alerts(chosen, of: parent))\
       \(if: ranges.count > 1, .tabs("Parts of the grid", ranges))\
       <p class="hint" data-key="view">\(if: isLarge, other) \
       <a class="skip" href="#after-\(parent)">Skip the grid</a></p>\
       \(cells(chosen.dropFirst(first).prefix(Self.maxCells), asSquares: isLarge && !wantsNames))\
       <span id="after-\(parent)" tabindex="-1"></span>
       """
-  }
-
-  /// The tabs and the problems, without the cells.
-  var summary: HTML { tabs(current: nil) + Self.alerts(nodes, of: parent) }
-
-  /// Returns the tabs for the phases, which also serve as the legend.
-  private func tabs(current: FlowNode.Phase?) -> HTML {
-    var tabs: [(label: HTML, target: Link, isCurrent: Bool)] = [
-      ("All \(HTML.muted(.text(nodes.count.grouped)))", page, current == nil)
-    ]
-    let phases = nodes.map(\.phase)
-    for phase in FlowNode.Phase.allCases {
-      let count = phases.count { $0 == phase }
-      guard count > 0 || phase == current else { continue }
-      let label: HTML = "\(Badge.html(phase.rawValue, phase.look)) \(count.grouped)"
-      tabs.append((label, page.with("show", phase.rawValue.lowercased()), phase == current))
-    }
-    return .tabs("States in \(parent)", tabs)
   }
 
   /// Returns one row for each cause, because many hosts usually fail for the same few reasons.
@@ -72,7 +54,10 @@ struct HostGrid {
     }
     var table = Table("causes-\(parent)", ["State", .init("Name", .named), .init("Reason", .wide)])
     for (_, group) in causes.prefix(maxListed) {
-      let names = group.prefix(group[0].away ? 3 * maxListed : 5).map(\.linkedTitle)
+      let names = group.prefix(group[0].away ? 3 * maxListed : 5).map {
+        $0.id.isEmpty
+          ? HTML.excerpt($0.title) : .link($0.title, Link.execution(parent).with("part", $0.id))
+      }
       let rest = group.count - names.count
       let more = HTML.link(
         "and \(rest.grouped) more",
@@ -116,7 +101,8 @@ struct HostGrid {
     guard !node.id.isEmpty else {
       return #"<i role="img" class="\#(look)" title="\#(title)">\#(text)</i>"#
     }
-    return #"<a href="\#(Link.execution(node.id))" class="\#(look)" title="\#(title)">\#(text)</a>"#
+    return
+      #"<a href="\#(page.with("part", node.id))" class="\#(look)" title="\#(title)">\#(text)</a>"#
   }
 
   /// Returns the domain that all host names end with, such as `.example.org`, or an empty string.

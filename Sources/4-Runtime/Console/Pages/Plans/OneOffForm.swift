@@ -9,8 +9,8 @@ enum OneOffForm {
     context.overCluster.button("Run a command…", link)
   }
 
-  static func againButton(_ execution: Execution, _ context: RequestContext) -> HTML {
-    context.overCluster.button("Run again…", link.with("like", execution.id))
+  static func againButton(_ execution: Execution, isMain: Bool, _ context: RequestContext) -> HTML {
+    context.overCluster.button("Run again…", link.with("like", execution.id), isMain: isMain)
   }
 
   static func make(_ context: RequestContext) async throws -> Form {
