@@ -111,6 +111,20 @@ class Access(ConsoleTest):
         self.assertEqual(self.open("/cluster/access").status, 403)
         self.assertNotIn("ListBindings", self.main.inner_text())
 
+    def test_a_run_says_that_the_logs_of_other_jobs_are_hidden(self):
+        self.site.post("/jobs", name="payroll", command="echo salaries")
+        steps = [{"name": "own", "command": "echo totals"}, {"name": "pay", "job": "payroll"}]
+        self.site.post("/jobs", name="month-end", steps=steps)
+        run = self.site.enqueue("month-end", "COMPLETED")
+        grant = ["access", "grant", "clerk", "viewer", "--name", "month-end"]
+        self.sign_in(token_in(self.site.ctl(*grant, token=self.admin)), f"/executions/{run}")
+        self.sees("totals", "The logs of some steps or children are hidden")
+        self.assertNotIn("salaries", self.page.content())
+        self.press(re.compile(" pay "))
+        self.sees("Ask for the viewer role")
+        self.press(re.compile(" own "))
+        expect(self.control("Run from here…")).to_have_count(0)
+
     def test_a_viewer_gets_no_form(self):
         self.tolerate(403)
         self.sign_in(self.viewer, "/")

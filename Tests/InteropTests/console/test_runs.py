@@ -55,7 +55,7 @@ class Runs(ConsoleTest):
         run = self.site.enqueue("news", "FAILED")
         self.open(f"/executions/{run}")
         expect(self.selected).to_have_text("check")
-        self.sees("output of check", within=self.log)
+        expect(self.log).to_contain_text("output of check")
         expect(self.log).not_to_contain_text("output of fetch")
         expect(self.main.locator(".main")).to_have_text("Run failed parts again…")
         self.assertEqual(self.main.inner_text().count("exit code 1"), 1)
@@ -77,7 +77,7 @@ class Runs(ConsoleTest):
         expect(self.main.locator(".main")).to_have_count(0)
 
         self.open(f"/executions/{run}")
-        self.sees("Run again", "Completed", within=self.main.locator(".callout"))
+        self.sees("was repeated", "Completed", within=self.main.locator(".callout"))
         expect(self.main.locator(".main")).to_have_attribute("href", f"/executions/{again}")
         expect(self.control("Treat as done…")).to_have_count(0)
         self.fits("run-repeated")
@@ -104,7 +104,8 @@ class Runs(ConsoleTest):
         go = self.site.directory / "live.go"
         self.flow("live", first=f"seq 500; until [ -e {go} ]; do sleep 0.05; done", second="false")
         run = self.site.enqueue("live")
-        eventually("lines", lambda: "500" in str(self.site.get(f"/executions/{run}/logs?parts=true")))
+        logs = f"/executions/{run}/logs?parts=true&tail=true"
+        eventually("lines", lambda: "500" in str(self.site.get(logs)))
         later = self.page.context.new_page()
         later.goto(f"{self.site.url}/executions/{run}?part=second")
         expect(later.locator("#output")).to_contain_text("has not run")
@@ -162,6 +163,16 @@ class Runs(ConsoleTest):
         self.open(f"/executions/{run}")
         expect(self.main.locator(".main")).to_have_count(0)
 
+    def test_the_reason_for_a_wait_names_an_absent_host_once(self):
+        hello = {"name": "w7", "labels": {"host": "db7"}, "capabilities": {"bootId": "first"}}
+        opened = self.site.post("/sessions", **hello, capacity=1, handlers=[{"name": "x"}])
+        session = opened["welcome"]["session"]
+        self.site.post(f"/sessions/{session}:close")
+        self.site.ctl("job", "create", "stuck", "--command", "true", "--on", "host = db7")
+        self.open("/executions/" + self.site.enqueue("stuck"))
+        self.sees("host 'db7' is away")
+        self.assertEqual(self.main.locator(".callout").inner_text().count("db7"), 1)
+
     def test_a_thousand_items_are_paged(self):
         steps = [{"name": "each", "job": "idle", "forEach": "/payload/items", "parallel": 3}]
         self.site.post("/jobs", name="idle", handler="nobody")
@@ -169,9 +180,11 @@ class Runs(ConsoleTest):
         run = self.site.enqueue("many", payload={"items": [f"i{n}" for n in range(1000)]})
         self.addCleanup(self.site.post, f"/executions/{run}:cancel")
         self.open(f"/executions/{run}")
-        self.select("each")
+        expect(self.selected).to_have_text("each")
         expect(self.main.locator(".lane")).to_have_count(102)
         self.fits("run-items")
+        self.select("i0")
+        expect(self.control("View workers")).to_be_visible()
         self.press("Next")
         self.select("i150")
         expect(self.lane("i150")).to_be_in_viewport()

@@ -2099,19 +2099,22 @@ export function write({ preset, every, minute, time, days, day }) {
 #run { display: flex; align-items: start; gap: 16px; margin: 12px 0; --height: max(420px, 100vh - 220px) }
 #callouts:not(:empty) + #run { --height: max(400px, 100vh - 310px) }
 #output { display: flex; flex: 1; flex-direction: column; gap: 6px; max-height: var(--height); margin: 0 }
+#output > * { flex: none }
 #output > :empty:not(#log) { display: none }
 #output > :is(.heading, .tabs, .empty) { margin: 0 }
-#output h2 .badge { margin-left: 4px }
-#output [data-key=about] { flex: none; max-height: 64px; overflow: auto }
+#output h2 .badge { margin-left: 4px; line-height: 20px }
+#output [data-key=about] { max-height: 64px; overflow: auto }
 #output #log { flex: 0 1 auto; min-height: 36px; max-height: none }
 #log-tools .filter { flex: 1 1 160px; margin: 0 }
 #log-tools .filter input { font-family: inherit }
 #log-tools .button { font-size: 12px }
+#log:not([data-follow]) #lines:empty::before { content: "No output." }
 #later { padding: 4px 12px }
 #lines [aria-current] { background: color-mix(in srgb, var(--waiting) 18%, transparent); outline: none }
 h1 .muted { font-size: 14px; font-weight: 400 }
 h1 .muted time { margin-left: 4px }
 td .muted > .id { color: inherit }
+#views { margin: 12px 0 }
 
 /* The list of parts. A row's bar and duration have fixed widths, so that they line up at every depth. */
 #lanes {
@@ -2147,7 +2150,10 @@ td .muted > .id { color: inherit }
 @media (max-width: 860px) {
   #run { flex-direction: column; align-items: stretch }
   #lanes { flex: none; max-height: 36vh }
-  #output { flex: none; max-height: 90vh }
+  #output { flex: none; max-height: none }
+  #output #log { max-height: 60vh }
+  #output [data-key=about] { max-height: none }
+  #log-tools .filter { flex-basis: 100% }
   .lane { grid-template-columns: minmax(0, 1fr) 24vw 64px }
 }
 

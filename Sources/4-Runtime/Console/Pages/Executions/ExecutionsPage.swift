@@ -52,7 +52,8 @@ enum ExecutionsPage {
         .heading(
           "Executions", actions: Array(actions.prefix(2)),
           menu: actions.dropFirst(2) + [context.button("Operations", .operations, for: .viewer)]),
-        #"<div class="heading">"#, try await views(query, listing, list.counts, at: first, context),
+        #"<div class="heading" id="views">"#,
+        try await views(query, listing, list.counts, at: first, context),
         .link(
           query.showsParts ? "Hide steps and hosts" : "Show steps and hosts",
           first.with("parts", String(!query.showsParts))), "</div>",

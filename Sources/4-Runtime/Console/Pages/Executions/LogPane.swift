@@ -19,6 +19,10 @@ enum LogPane {
     if isJoint, parts.nodes.contains(where: \.isHidden) {
       about += #"<p class="hint">\#(hidden)</p>"#
     }
+    // The top of the page already has the remedy for the reason why the run itself is waiting.
+    let remedy = shown.flatMap {
+      $0.waiting?.reason == run.waiting?.reason ? nil : WaitRemedy.button($0, context)
+    }
     let log: HTML
     if let shown {
       log =
@@ -35,8 +39,8 @@ enum LogPane {
       log = #"<p class="empty">\#(reason)</p>"#
     }
     return """
-      <section id="output"><div class="heading"><h2>\(title)</h2><div class="actions">\(actions)</div>\
-      </div><div data-key="about">\(about)</div>\(log)</section>
+      <section id="output"><div class="heading"><h2>\(title)</h2><div class="actions">\(actions)\
+      \(remedy)</div></div><div data-key="about">\(about)</div>\(log)</section>
       """
   }
 

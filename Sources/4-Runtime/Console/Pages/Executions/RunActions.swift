@@ -32,7 +32,7 @@ struct RunActions {
     }
     return .callout(
       FlowNode(execution: again).phase.look,
-      .line("<b>Run again</b> \(HTML.time(again.createTime))", again.badge),
+      .line("<b>This run was repeated</b>", .time(again.createTime), again.badge),
       actions: context.button(
         "View rerun", .execution(again.id), for: .runner, isMain: run.state != .completed))
   }

@@ -99,7 +99,7 @@ struct PartList {
     let (key, look) = (parts.key(index), node.phase.look.rawValue)
     let isCurrent = index == parts.selected
     let count = index == nil ? 0 : node.execution?.children ?? 0
-    let note = count > 0 ? count.grouped : node.canary ? "canary" : ""
+    let note = node.canary ? "canary" : count > Self.maxSmallGroup ? count.grouped : ""
     // A bar and a duration belong only to work that this run has started.
     let age = node.kept || node.execution?.startTime == nil ? nil : node.execution?.age(at: now)
     let state = node.kept && !node.treatedAsDone ? "Reused" : node.stateLabel

@@ -29,7 +29,7 @@ struct RunParts {
       let failed = leaves.filter { nodes[$0].phase == .failed }
       selected =
         failed.first { nodes[$0].id == execution.failedPart?.execution } ?? failed.first
-        ?? leaves.first { nodes[$0].phase == .running }
+        ?? (leaves + nodes.indices).first { nodes[$0].phase == .running }
     }
   }
 
