@@ -33,7 +33,7 @@ extension Access.Role {
 extension Method {
   private static let ofRunners: Set<Substring> = [
     "ExecuteJob", "Enqueue", "CancelExecution", "GetJob", "ListJobs", "GetExecution",
-    "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "GetFlow",
+    "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "SearchLogs", "GetFlow",
   ]
 
   /// Whether runners may call the method although they lack its role. The state machine then limits

@@ -21,7 +21,7 @@ import Units
     }
     let ofRunners: [Substring] = [
       "ExecuteJob", "Enqueue", "CancelExecution", "GetJob", "ListJobs", "GetExecution",
-      "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "GetFlow",
+      "ListExecutions", "AwaitExecution", "FollowExecution", "ListLogs", "SearchLogs", "GetFlow",
     ]
     #expect(Methods.all.filter { $0.role == .backup }.map(\.name) == ["SaveSnapshot"])
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
