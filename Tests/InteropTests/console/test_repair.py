@@ -94,7 +94,9 @@ class Repair(ConsoleTest):
         self.assertEqual(again["queue"], "backups")
         self.open(f"/executions/{again['id']}")
         self.assertIn("2025-03-01", self.main.locator(".about time").get_attribute("datetime"))
-        expect(self.main.locator(".about").last).not_to_contain_text(re.compile("later|waited \\d+ d"))
+        expect(self.main.locator(".about").last).not_to_contain_text(
+            re.compile("later|waited \\d+ d")
+        )
         self.sees(f"on {again['workerHost']} (worker rack-a1)")
 
     def test_cancelling_the_waiting_executions_spares_a_running_flow(self):

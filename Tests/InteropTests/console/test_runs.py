@@ -179,6 +179,9 @@ class Runs(ConsoleTest):
         self.site.post("/jobs", name="many", steps=steps)
         run = self.site.enqueue("many", payload={"items": [f"i{n}" for n in range(1000)]})
         self.addCleanup(self.site.post, f"/executions/{run}:cancel")
+        eventually(
+            "the first items", lambda: self.site.executions("job = idle AND state = PENDING")
+        )
         self.open(f"/executions/{run}")
         expect(self.selected).to_have_text("each")
         expect(self.main.locator(".lane")).to_have_count(102)

@@ -167,8 +167,8 @@ async function loadEarlier(link) {
     }
     showTarget();
     address = response.headers.get("Link")?.match(/<(.*)>/)[1];
-    const [next, page] = [new URL(address ?? link, location), new URL(link)];
-    for (const name of ["before", "below"]) page.searchParams.set(name, next.searchParams.get(name) ?? "");
+    const [next, page] = [new URL(address ?? link, location).searchParams, new URL(link)];
+    for (const name of ["before", "below"]) page.searchParams.set(name, next.get(name) ?? "");
     link.href = page;
   }
   if (!address) link.remove();
@@ -205,6 +205,7 @@ if (log.dataset.follow) {
     isWanted: () => count < maxLines && arrived.length < 200,
     onState: (news) => {
       connection = news;
+      if (news === "end") delete log.dataset.follow;
       showState();
     },
   });

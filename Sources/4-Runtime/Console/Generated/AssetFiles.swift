@@ -1671,8 +1671,8 @@ async function loadEarlier(link) {
     }
     showTarget();
     address = response.headers.get("Link")?.match(/<(.*)>/)[1];
-    const [next, page] = [new URL(address ?? link, location), new URL(link)];
-    for (const name of ["before", "below"]) page.searchParams.set(name, next.searchParams.get(name) ?? "");
+    const [next, page] = [new URL(address ?? link, location).searchParams, new URL(link)];
+    for (const name of ["before", "below"]) page.searchParams.set(name, next.get(name) ?? "");
     link.href = page;
   }
   if (!address) link.remove();
@@ -1709,6 +1709,7 @@ if (log.dataset.follow) {
     isWanted: () => count < maxLines && arrived.length < 200,
     onState: (news) => {
       connection = news;
+      if (news === "end") delete log.dataset.follow;
       showState();
     },
   });
@@ -2095,7 +2096,7 @@ export function write({ preset, every, minute, time, days, day }) {
 
 """###),
 ("runs.css", ###"""
-/* A run's page: its parts beside the selected part's log. Both scroll by themselves, and fit one screen. */
+/* A run's page: its parts beside the selected part's log. Both scroll within one screen. */
 #run { display: flex; align-items: start; gap: 16px; margin: 12px 0; --height: max(420px, 100vh - 220px) }
 #callouts:not(:empty) + #run { --height: max(400px, 100vh - 310px) }
 #output { display: flex; flex: 1; flex-direction: column; gap: 6px; max-height: var(--height); margin: 0 }
@@ -2107,6 +2108,7 @@ export function write({ preset, every, minute, time, days, day }) {
 #output #log { flex: 0 1 auto; min-height: 36px; max-height: none }
 #log-tools .filter { flex: 1 1 160px; margin: 0 }
 #log-tools .filter input { font-family: inherit }
+#log-state:empty { display: none }
 #log-tools .button { font-size: 12px }
 #log:not([data-follow]) #lines:empty::before { content: "No output." }
 #later { padding: 4px 12px }

@@ -66,7 +66,8 @@ enum LogRequests {
       value="\(run.id)"><input name="q" type="search" required \
       aria-label="Search this run's logs" placeholder="Search this run's logs"></form><span \
       id="log-state" data-keep></span><a class="button" \
-      href="\(page.with("stream", isFiltered ? "" : "stderr"))">\(isFiltered ? "All output" : "Only stderr")</a>\
+      href="\(page.with("stream", isFiltered ? "" : "stderr"))">\
+      \(isFiltered ? "All output" : "Only stderr")</a>\
       <label class="button scripted"><input type="checkbox" id="wrap" checked autocomplete="off"> \
       Wrap</label><a class="button" href="\(source.link(source.log))">Download</a></div>\(lines)
       """
@@ -109,7 +110,8 @@ enum LogRequests {
     return """
       <div id="log" data-keep role="region" aria-label="Log lines" tabindex="0" \
       data-attempt="\(source.attempt)" data-time="\(tail.lines.last?.time?.stamp ?? "")"\(attributes)>\
-      <div>\(earlier)<div id="lines">\(lines)</div>\(if: !isAtEnd, #"<p id="later">\#(later)</p>"#)</div></div>
+      <div>\(earlier)<div id="lines">\(lines)</div>\
+      \(if: !isAtEnd, #"<p id="later">\#(later)</p>"#)</div></div>
       """
   }
 

@@ -18,9 +18,10 @@ enum LogText {
     let marked = target.flatMap { target in
       lines.first { target <= $0.offset || target < $0.endOffset }
     }
+    func html(_ one: LogLine) -> HTML { line(one, of: run, isTarget: one.offset == marked?.offset) }
     return HTML(
       stride(from: 0, to: lines.count, by: blockLines).map {
-        "<pre>\(lines[$0...].prefix(blockLines).map { line($0, of: run, isTarget: $0.offset == marked?.offset) })</pre>"
+        "<pre>\(lines[$0...].prefix(blockLines).map(html))</pre>"
       })
   }
 

@@ -47,7 +47,7 @@ enum ExecutionPage {
       ])
   }
 
-  /// Reads the selected execution. The tree of a very large run lacks the inner parts, but they have logs.
+  /// Reads the selected execution. It may be an inner part that the tree of a very large run omits.
   private static func part(_ key: String, of parts: RunParts, _ context: RequestContext)
     async throws
     -> Execution?
