@@ -46,7 +46,9 @@ class Previews(ConsoleTest):
         for (text, record), callout, (about, subject) in zip(printed, shown, warnings, strict=True):
             self.assertIn(about, text)
             self.assertEqual(record, subject)
-            self.assertIn(text[1:], callout.inner_text())
+            # The page shows the time in its own zone.
+            for words in re.split(r"\S+ \S+ UTC", text[1:]):
+                self.assertIn(words, callout.inner_text())
             self.assertIn(subject, callout.locator("a").get_attribute("href"))
 
     def test_each_way_of_starting_shows_the_values_and_what_else_has_happened(self):
@@ -71,6 +73,8 @@ class Previews(ConsoleTest):
             *rerun, ("dry", "from the earlier run"), ("a later run succeeded", new)
         )
         self.assertEqual(len(self.site.executions("job = purge")), 2)
+        self.open(f"/executions/{old}")
+        expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
         self.open("/")
         expect(self.row("purge").locator(".button")).to_have_text(["Dismiss…", "Run again…"])
         self.assertIn("warning: a later run succeeded", self.said_by(*rerun[1]))

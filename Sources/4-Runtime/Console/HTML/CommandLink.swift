@@ -1,4 +1,5 @@
 import Messages
+import Units
 
 /// The page or form that does what a suggested `clusterctl` command does.
 struct CommandLink: Equatable {
@@ -68,9 +69,18 @@ extension HTML {
       let link = CommandLink(String(match.1)).flatMap { one in
         label(one).map { HTML.link($0, one.target) }
       }
-      html += .text(String(text[rest..<match.range.lowerBound])) + (link ?? .code(String(match.1)))
+      html += withTimes(text[rest..<match.range.lowerBound]) + (link ?? .code(String(match.1)))
       rest = match.range.upperBound
     }
-    return html + .text(String(text[rest...]))
+    return html + withTimes(text[rest...])
+  }
+
+  /// The node's sentences give times in UTC, which the page shows in its own time zone.
+  private static func withTimes(_ text: Substring) -> HTML {
+    guard let match = text.firstMatch(of: #/(\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d) UTC/#),
+      let time = Instant(stamp: "\(match.1)T\(match.2)Z")
+    else { return .text(String(text)) }
+    return .text(String(text[..<match.range.lowerBound])) + exactTime(time)
+      + withTimes(text[match.range.upperBound...])
   }
 }

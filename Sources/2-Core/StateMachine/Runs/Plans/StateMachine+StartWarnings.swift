@@ -25,7 +25,7 @@ extension StateMachine {
     {
       let message = """
         the job's last run failed at \(statistics.lastFailure.time.sentenceText), and this one does not \
-        continue it: repeat only the failed work, with its values, with 'clusterctl execution requeue \
+        continue it: to repeat only the failed work with its values, use 'clusterctl execution requeue \
         \(run.text)'
         """
       found.append(Warning(.failureOpen, about: run.text, message: message))

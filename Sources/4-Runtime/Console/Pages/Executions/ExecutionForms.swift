@@ -13,7 +13,7 @@ enum ExecutionForms {
     let overlap = try await OverlapCheck(PreviewRunRequest(requeue: execution.id), context)
     let parts = StepChoices(
       try await context.members(
-        of: execution.id, depth: 0, maxPages: execution.children > 0 ? 2 : 0),
+        of: execution.id, depth: 0, maxPages: execution.children > 0 ? RunParts.maxPages : 0),
       context.input)
     let options = (input.fields + [ExecutionDefinition.keepField]).map { field in
       var field = field.under("Change the values or the version")

@@ -15,10 +15,10 @@ enum ExecutionPage {
     let key = parts.selected == nil ? wanted ?? execution.id : parts.key(parts.selected)
     let shown = try await part(key, of: parts, context)
     let run = try await context.executionIfStored(execution.topLevelID)
-    var actions = RunActions(parts: parts, context: context)
+    var actions = await RunActions(parts: parts, context: context)
     if let run, run.state.hasEnded {
       let whole = try await RunParts(run, selecting: shown?.id ?? run.id, context)
-      actions = RunActions(parts: whole, context: context)
+      actions = await RunActions(parts: whole, context: context)
     }
     let mayRepeat = actions.parts.execution.parent.isEmpty
     // A refresh must keep the selection, although another part may have become the default.

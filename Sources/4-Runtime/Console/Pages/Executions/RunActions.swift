@@ -6,6 +6,14 @@ struct RunActions {
   /// The top-level run, in which the part that the page shows is selected.
   let parts: RunParts
   let context: RequestContext
+  /// Whether the job has succeeded since, so that dismissing the failure is more likely right.
+  private var isOutdated = false
+
+  init(parts: RunParts, context: RequestContext) async {
+    (self.parts, self.context) = (parts, context)
+    guard isUnresolved else { return }
+    isOutdated = await context.situation(of: PreviewRunRequest(requeue: run.id)).hasWarning(.laterSuccess)
+  }
 
   private var run: Execution { parts.execution }
   private var form: Link { Link.execution(run.id) / "requeue" }
@@ -16,12 +24,12 @@ struct RunActions {
     if run.isOneOff { return OneOffForm.againButton(run, isMain: isUnresolved, context) }
     return context.over(run).button(
       parts.members.unfinished.isEmpty ? "Run again…" : "Run failed parts again…", form,
-      isMain: isUnresolved)
+      isMain: isUnresolved && !isOutdated)
   }
 
   var dismiss: HTML {
     let form = (BulkAction.discard.link / "ticked").with("id." + run.id, "on")
-    return isUnresolved ? context.over(run).formButton("Dismiss…", form) : ""
+    return isUnresolved ? context.over(run).formButton("Dismiss…", form, isMain: isOutdated) : ""
   }
 
   /// Returns a callout with the state of the run that has repeated this one.
