@@ -128,7 +128,7 @@ struct FormTests {
         time: Self.now)
     }
     #expect(
-      NotificationMessage(id: "1", notifications: notifications).mailSubject == "[carillon] "
+      NotificationMessage(id: "1", notifications: notifications).subject == "[carillon] "
         + headline)
   }
 

@@ -147,7 +147,7 @@ struct IncidentMessageTests {
       #expect(
         try !allForms(message([stored], isShortened: true)).contains { $0.contains("FAILED") })
     }
-    #expect(message([summary]).mailSubject == "[carillon] Weekly summary: all")
+    #expect(message([summary]).subject == "[carillon] Weekly summary: all")
   }
 
   @Test func subjectDoesNotBlameOnlyTheHostForRunsThatTheClusterMissed() {

@@ -68,6 +68,30 @@ def overflow(page):
     )
 
 
+def clutter(page):
+    """How the page breaks the rule for actions: it has one main action, its heading and each callout
+    have at most two others, Delete is in the heading's menu, and a row has at most two buttons."""
+    return page.evaluate(
+        """() => {
+          const buttons = (part, kind = "") =>
+            [...part.querySelectorAll(`:is(button, .button)${kind}:not(.menu *, .arrivals, .ticks *)`)]
+              .map((button) => button.textContent);
+          const bars = "main .heading:has(h1), main .callout";
+          const rules = [
+            ["main", ".main", 1, "several main actions"],
+            [bars, ":not(.main)", 2, "more than two other actions"],
+            ["main .heading:has(h1)", ".destructive", 0, "a destructive action outside the menu"],
+            ["main tbody tr", "", 2, "more than two buttons in a row"],
+          ];
+          return rules.flatMap(([parts, kind, limit, fault]) =>
+            [...document.querySelectorAll(parts)]
+              .map((part) => buttons(part, kind))
+              .filter((found) => found.length > limit)
+              .map((found) => `${fault}: ${found.join(", ")}`));
+        }"""
+    )
+
+
 def count_lines(page):
     return page.evaluate(
         "() => document.getElementById('lines').getElementsByTagName('time').length"
@@ -171,6 +195,13 @@ class ConsoleTest(unittest.TestCase):
                 self.action(name, within).click()
             self.settle()
             within = None
+
+    def choose(self, setting, value):
+        """Sets the time zone or the theme in the header's menu."""
+        menu = self.page.locator("#page-menu")
+        menu.locator("summary").click()
+        menu.get_by_label(setting).select_option(label=value)
+        menu.locator("summary").click()
 
     def press_twice(self, name):
         """Sends a form, and then the same again. Returns where the second answer led."""

@@ -165,7 +165,7 @@ class Cluster(ConsoleTest):
         self.press("Promote…", "Promote", within=row)
         self.is_told("Promoted n4.")
         eventually("n4 votes", lambda: member().get("voter"))
-        self.sees("4 of 4 up")
+        self.sees("4 of 4 up", within=self.page.get_by_role("banner"))
         self.press("Remove…", within=row)
         self.sees(re.compile("have 3 voters and tolerate 1 node failure"))
         self.press("Remove")

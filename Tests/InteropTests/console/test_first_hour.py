@@ -13,8 +13,8 @@ class FirstHour(ConsoleTest):
     def setUpClass(cls):
         """Each test starts its own cluster."""
 
-    def start(self, **options):
-        cluster = Cluster(1, "--workers", 2, console=True, key=True, **options)
+    def start(self, key=True, **options):
+        cluster = Cluster(1, "--workers", 2, console=True, key=key, **options)
         self.site = self.enterContext(cluster).start()
         # The page must stop refreshing before its node stops.
         self.addCleanup(self.page.close)
@@ -38,6 +38,7 @@ class FirstHour(ConsoleTest):
         self.addCleanup(server.stop)
         self.open("/")
         expect(self.item("To do")).to_have_count(6)
+        expect(self.main).not_to_contain_text("key file")
         self.look("checklist")
 
         self.press("New flow…")
@@ -83,8 +84,22 @@ class FirstHour(ConsoleTest):
         expect(self.item("Done")).to_have_count(2)
         expect(self.row("nightly", "#attention")).to_be_visible()
         self.look("first-failure")
+        parts = self.main.locator("#attention, #tiles, #checklist")
+        order = parts.evaluate_all("(parts) => parts.map((part) => part.id)")
+        self.assertEqual(order, ["attention", "tiles", "checklist"])
         self.page.set_viewport_size(PHONE)
         self.assertLess(self.main.locator("#attention").bounding_box()["y"], PHONE["height"] / 2)
+
+    def test_a_missing_key_file_is_reported_before_a_password_is_typed(self):
+        self.start(key=False)
+        advice = "no key file is configured", "clusterctl secret key new"
+        self.open("/")
+        self.sees("SMTP password", *advice, within=self.item("Choose where alerts go"))
+        self.look("checklist-without-key")
+        self.press("Set up email…")
+        self.sees(*advice, within=self.main.locator(".field", has_text="SMTP password").first)
+        self.open("/cluster/secrets/-/new")
+        self.sees(*advice)
 
     def test_the_copied_commands_join_a_host_and_take_a_backup(self):
         self.start(tls=True)

@@ -194,8 +194,7 @@ class Forms(EstateTest):
         self.open("/freezes/-/new")
         self.fill({"Until": "2040-07-01T06:00"})
         self.foresees("2040-07-01T04:00:00Z")
-        self.page.locator("#page-zone").focus()
-        self.page.locator("#page-zone").select_option("America/New_York")
+        self.choose("Time zone", "America/New_York")
         expect(self.field("Until")).to_have_value("2040-07-01T00:00")
         # The clocks skip this time.
         self.fill({"Until": "2040-03-11T02:30"})

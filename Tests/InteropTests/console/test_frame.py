@@ -1,9 +1,9 @@
-"""What all pages share: holding still, the switches and ticks."""
+"""What all pages share: holding still, the header, menus and ticks."""
 
 import datetime
 import re
 
-from browser import PHONE, ConsoleTest, violations
+from browser import PHONE, WIDE, ConsoleTest, photograph, violations
 from estate_case import EstateTest
 from playwright.sync_api import expect
 
@@ -100,12 +100,58 @@ class Holding(ConsoleTest):
         switch, end = self.page.locator("#page-zone"), self.row("Active").locator("time").last
         expect(switch).to_have_value("Asia/Tokyo")
         expect(end).to_have_text(re.compile(" 21:00$"))
-        switch.focus()
-        switch.select_option("America/Lima")
+        zones = self.page.evaluate("Intl.supportedValuesOf('timeZone')")
+        self.assertLessEqual({*zones, "UTC"}, set(switch.locator("option").all_text_contents()))
+        self.choose("Time zone", "America/Lima")
         expect(end).to_have_text(re.compile(" 07:00$"))
         self.page.reload()
         expect(switch).to_have_value("America/Lima")
         expect(end).to_have_text(re.compile(" 07:00$"))
+
+
+class Menus(ConsoleTest):
+    def open_queue(self, name):
+        self.site.job(name, queue=name)
+        self.page.goto(f"{self.site.url}/queues/{name}")
+        return self.main.locator(".menu summary"), self.control("Purge…")
+
+    def test_a_menu_follows_the_keyboard_and_survives_a_refresh(self):
+        button, purge = self.open_queue("keys")
+        button.focus()
+        self.page.keyboard.press("ArrowUp")
+        expect(purge).to_be_focused()
+        self.site.api.ok("PUT", "/queues/keys?updateMask=depthLimit", {"depthLimit": 4321})
+        self.sees("4,321")
+        expect(purge).to_be_focused()
+        self.page.keyboard.press("Escape")
+        expect(purge).to_be_hidden()
+        expect(button).to_be_focused()
+        for leave in self.heading.click, self.control("Edit…").focus:
+            button.click()
+            expect(purge).to_be_visible()
+            leave()
+            expect(purge).to_be_hidden()
+
+    def test_a_menu_fits_the_screen_without_scripts(self):
+        self.page = self.profile(java_script_enabled=False).new_page()
+        button, purge = self.open_queue("plain")
+        button.click()
+        for name, size in ("wide", WIDE), ("phone", PHONE):
+            self.page.set_viewport_size(size)
+            expect(purge).to_be_in_viewport(ratio=1)
+            photograph(self.page, f"menu-{name}")
+        purge.click()
+        expect(self.heading).to_contain_text("Purge")
+
+    def test_the_header_leads_to_the_preferences(self):
+        self.open("/queues")
+        theme = self.page.locator("#page-theme")
+        expect(theme).to_be_hidden()
+        preferences = self.action("Shortcuts and preferences", self.page.get_by_role("banner"))
+        photograph(self.page, "header-menu")
+        preferences.click()
+        expect(self.page.get_by_label("Disable keyboard shortcuts")).to_be_focused()
+        expect(theme).to_be_hidden()
 
 
 class Frame(EstateTest):
@@ -155,12 +201,13 @@ class Frame(EstateTest):
         self.open("/jobs")
         header = self.page.get_by_role("banner")
         self.assertLess(header.bounding_box()["height"], 100)
-        controls = header.get_by_role("searchbox"), self.control("Sign out", header)
-        for control in controls:
-            expect(control).to_be_hidden()
-        self.control("Search and settings", header).click()
-        for control in *controls, header.locator("#page-theme"):
-            expect(control).to_be_visible()
+        search = header.get_by_role("searchbox")
+        search.click()
+        self.assertGreater(search.bounding_box()["width"], PHONE["width"] / 2)
+        expect(self.control("Sign out", header)).to_be_hidden()
+        for control in self.action("Sign out", header), header.locator("#page-theme"):
+            expect(control).to_be_in_viewport(ratio=1)
+        photograph(self.page, "header-menu-phone")
         self.assertEqual(violations(self.page), [])
 
     def test_the_theme_overrides_the_system_and_is_remembered(self):
@@ -177,7 +224,7 @@ class Frame(EstateTest):
         ]:
             with self.subTest(theme=theme, system=system):
                 self.page.emulate_media(color_scheme=system)
-                self.page.locator("#page-theme").select_option(label=theme)
+                self.choose("Theme", theme)
                 self.assertEqual(is_dark(), expected)
                 self.page.reload()
                 self.assertEqual(is_dark(), expected)

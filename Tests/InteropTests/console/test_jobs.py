@@ -50,6 +50,15 @@ class Jobs(ConsoleTest):
         self.is_told("Deleted sweep.")
         self.assertFalse(self.site.has("/jobs/sweep"))
 
+    def test_watched_jobs_are_marked_and_can_be_listed(self):
+        self.site.ctl(
+            "job", "create", "in-cron", "--command", "true", "--watched", "--on", "host=db1"
+        )
+        self.addCleanup(self.site.ctl, "job", "delete", "in-cron", "--yes")
+        self.open("/jobs")
+        self.press("Watched jobs")
+        expect(self.row("")).to_have_text([re.compile("in-cron Watched")])
+
     def test_a_script_is_stored_and_shown_as_it_was_typed(self):
         script = "#!/bin/sh\necho '<b>swept</b>'\n"
         self.open("/jobs")

@@ -3,8 +3,9 @@
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-from browser import ConsoleTest
+from browser import PHONE, WIDE, ConsoleTest, clutter, overflow, photograph, violations
 from datacenter import next_week
+from nodes import eventually
 from playwright.sync_api import expect
 
 
@@ -71,3 +72,46 @@ class Notices(ConsoleTest):
         self.sees("Silenced until", "until it arrives")
         self.press("End silence…", "End silence")
         self.assertFalse(self.site.get("/silences").get("silences"))
+
+
+class SharedIncidents(ConsoleTest):
+    def strand(self, job, total):
+        """Runs a job that needs the absent host, and waits until the host's incident counts it."""
+        notify = "--notify", "rack@example.org", "--notify-start-within", "1s"
+        self.site.ctl("job", "create", job, "--command", "true", "--on", "host=db7", *notify)
+        self.site.enqueue(job)
+
+        def counts():
+            incidents = self.site.get("/incidents", host="db7").get("incidents", [])
+            return [one.get("jobCount") for one in incidents if one["id"] == "hosts/db7"]
+
+        eventually("the shared incident", lambda: counts() == [total], 60)
+
+    def test_the_incident_of_a_host_is_acknowledged_from_a_job_and_shown_on_the_overview(self):
+        self.site.add_worker("w7", "--label", "host=db7").stop()
+        self.strand("dump", 1)
+        self.open("/jobs/dump")
+        self.press("Acknowledge…")
+        self.sees("Affects dump")
+        self.fill({"Note": "a power supply is ordered"})
+        self.strand("vacuum", 2)
+        self.tolerate(400)
+        self.press("Acknowledge")
+        self.sees("The problem has changed", "Affects dump, vacuum")
+        self.press("Acknowledge")
+
+        self.open("/")
+        row = self.row("db7", "#alerts").first
+        self.sees("Acknowledged", "a power supply is ordered", within=row)
+        expect(self.control("Remove…", row)).to_be_hidden()
+        self.assertEqual(violations(self.page) + clutter(self.page), [])
+        remove = self.action("Remove…", row)
+        for size in PHONE, WIDE:
+            self.page.set_viewport_size(size)
+            expect(remove).to_be_visible()
+            self.assertEqual(overflow(self.page), 0)
+            photograph(self.page, f"absent-host-{size['width']}")
+        self.press("Silence…", within=row)
+        self.fill({"Until": next_week()[:16], "Note": "until Monday"})
+        self.press("Silence")
+        self.sees("Silenced until", "until Monday", within=row)

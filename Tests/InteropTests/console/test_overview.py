@@ -62,6 +62,8 @@ class Overview(EstateTest):
     def test_bars_agree_with_their_axis_and_legend(self):
         self.page = self.profile(java_script_enabled=False).new_page()
         self.page.goto(self.site.url + "/")
+        expect(self.chart("Finished per half hour")).to_be_visible()
+        self.control("30 days").click()
         chart = self.chart("Finished per day")
         top = int(chart.locator(".y-axis span").last.inner_text().replace(",", ""))
         plot, bar = chart.locator("svg").bounding_box(), chart.locator("svg a").nth(20)

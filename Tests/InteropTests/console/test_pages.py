@@ -5,7 +5,7 @@ import unittest
 from collections import defaultdict
 
 from api_names import api_names_on
-from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
+from browser import PHONE, WIDE, ConsoleTest, clutter, overflow, photograph, violations
 from nodes import ROOT, eventually
 from playwright.sync_api import expect
 from test_manual import build_manual
@@ -56,7 +56,7 @@ PAGES = [
     ("host", "/hosts/{host}", "Recent executions"),
     ("modules", "/modules", "2.4.0"),
     ("module", "/modules/datacenter", "2.3.0"),
-    ("cluster", "/cluster", "3 of 3 up"),
+    ("cluster", "/cluster", "serving this page"),
     ("settings", "/cluster/settings", "Max payload size"),
     ("access", "/cluster/access", "night-shift"),
     ("people", "/cluster/access/people", "Nobody has used single sign-on"),
@@ -221,6 +221,8 @@ class Pages(ConsoleTest):
         faults = defaultdict(list)
         for api_name in api_names_on(self.page):
             faults[f"shows the API name {api_name}"].append("all")
+        for fault in clutter(self.page):
+            faults[fault].append("all")
         for variant, scheme, viewport in VARIANTS:
             self.page.emulate_media(color_scheme=scheme)
             self.page.set_viewport_size(viewport)
@@ -302,6 +304,11 @@ class Pages(ConsoleTest):
         names = ["CHILD_FAILED", "ListSecrets", "RUNNING", "keep_definition", "placement.required"]
         self.main.evaluate("(main, names) => main.append(names.join(': '))", names)
         self.assertEqual(api_names_on(self.page), names)
+        add_buttons = """(bar, looks) => looks.forEach((className) =>
+          bar.append(Object.assign(document.createElement("button"), { className })))"""
+        looks = ["main", "main", "", "", "destructive"]
+        self.main.locator(".heading .actions").first.evaluate(add_buttons, looks)
+        self.assertEqual(len(clutter(self.page)), 3)
         self.page.evaluate("() => document.body.setAttribute('style', 'color: red')")
         eventually("a complaint", lambda: self.page.evaluate("() => true") and self.said)
         self.assertRaises(AssertionError, self.assert_silence)

@@ -2,7 +2,7 @@
 
 import re
 
-from browser import ConsoleTest, violations
+from browser import PHONE, WIDE, ConsoleTest, clutter, photograph, violations
 from nodes import eventually
 from playwright.sync_api import expect
 
@@ -47,11 +47,25 @@ class Teams(ConsoleTest):
         team = site.get("/teams/billing")
         found = [team[key] for key in ("operators", "queues", "hosts")]
         self.assertEqual(found, [["ann", "bob"], ["backups"], [host]])
+        site.post("/jobs", name="invoices", module="billing", command="true", edition=2027)
+        self.open("/jobs")
+        self.sees("billing", within=self.row("invoices"))
+        for size in PHONE, WIDE:
+            self.page.set_viewport_size(size)
+            photograph(self.page, f"jobs-of-teams-{size['width']}")
+        self.press("Team billing")
+        expect(self.row("")).to_have_text([re.compile("invoices")])
+        self.press("Jobs not on edition 2027")
+        expect(self.row("invoices")).to_have_count(0)
+        self.sees("patch-kernel")
+        self.open("/teams/billing")
+        expect(self.row("", "#jobs")).to_have_text([re.compile("invoices")])
+        photograph(self.page, "team")
         for name, address, text in TEAM_PAGES:
             with self.subTest(name):
                 self.assertEqual(self.open(address.format(host=host)).status, 200)
                 self.sees(text)
-                self.assertEqual(violations(self.page), [])
+                self.assertEqual(violations(self.page) + clutter(self.page), [])
         self.open("/teams/web")
         self.press("Delete…", "Delete")
         self.assertFalse(site.has("/teams/web"))

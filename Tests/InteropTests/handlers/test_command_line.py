@@ -117,6 +117,12 @@ class CommandLine(unittest.TestCase):
         for line in "schedule list", "schedule get resting/default":
             self.assertIn("job disabled", self.ctl(line))
 
+    def test_schedule_list_names_the_zone_of_its_times(self):
+        self.ctl("job create zoned --command true --schedule @yearly --zone Europe/Berlin")
+        for zone, expected in ("UTC0", "23:00(:00)? UTC"), ("JST-9", "08:00(:00)? JST"):
+            words = "env", f"TZ={zone}", BIN / "clusterctl", "schedule", "list", "--job", "zoned"
+            self.assertRegex(self.cluster.run(*words).stdout, f"Europe/Berlin .*{expected}")
+
     def test_bash_completes_retry_like_requeue(self):
         for words in "retry", "execution retry":
             script = (

@@ -46,7 +46,8 @@ class Content(NoticeCase):
         self.addCleanup(self.ctl, "job delete hung --yes --live cancel")
         eventually("a reminder", lambda: len(self.mail.mails) > 1, 60)
         first, second = self.mail.mails[:2]
-        self.assertRegex(first.subject, r"^\[carillon\] hung missed scheduled runs.*: sleep 600$")
+        self.assertRegex(first.subject, r"^\[carillon\] hung missed scheduled runs[^:]*$")
+        self.assertRegex(first.text, r"Command: +sleep 600\n")
         self.assertRegex(first.text, r"Detail: .*skipped because an earlier run had not finished")
         self.assertRegex(first.text, r"Next step: .*clusterctl execution cancel")
         self.assertIn("Reminder: hung missed scheduled runs", second.subject)
@@ -84,9 +85,8 @@ class Content(NoticeCase):
         self.delivered("job=dump")
         (mail,) = self.mail.mails
         self.assertEqual(mail.recipients, ["root@example.org"])
-        self.assertEqual(
-            mail.subject, "[carillon] dump failed on db1: PGPASSWORD=*** false *** ***"
-        )
+        self.assertEqual(mail.subject, "[carillon] dump failed on db1")
+        self.assertIn("PGPASSWORD=*** false *** ***", mail.text)
         self.assertNotRegex(mail.text, "hunter2|opensesame|1234\\b")
         self.assertRegex(mail.text, r"User: +\S")
 

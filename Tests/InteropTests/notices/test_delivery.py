@@ -30,7 +30,8 @@ class Delivery(NoticeCase):
         execution = self.execute("backup")
         self.delivered("job=backup")
         (mail,) = self.mail.mails
-        self.assertEqual(mail.subject, f"[carillon] backup failed on db1: {script} --full")
+        self.assertEqual(mail.subject, "[carillon] backup failed on db1")
+        self.assertRegex(mail.text, f"Command: +{script} --full\n")
         self.assertEqual((mail.recipients, mail.headers["Bcc"]), (["ops@example.org"], None))
         self.assertEqual(mail.headers["Auto-Submitted"], "auto-generated")
         self.assertRegex(mail.text, r"Error: +exit code 3\n")

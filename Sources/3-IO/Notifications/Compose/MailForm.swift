@@ -10,7 +10,7 @@ enum MailForm {
       "Date: \(MailEncoding.date(now))",
       "From: Carillon <\(from)>",
       "To: \(to.joined(separator: ",\r\n "))",
-      MailEncoding.header("Subject", message.mailSubject),
+      MailEncoding.header("Subject", message.subject),
       "Message-ID: <\(message.headerID)\(from.drop { $0 != "@" })>",
       // These two headers suppress out-of-office replies. The first is from RFC 3834, and the
       // second is for Exchange.

@@ -22,15 +22,6 @@ extension NotificationMessage {
 
   var subject: String { "[carillon] \(headline)" }
 
-  /// The email's subject, which includes the command as cron's does. For a multi-line script, the
-  /// job's description is used instead because it says more.
-  var mailSubject: String {
-    guard let single, !single.command.isEmpty else { return subject }
-    let isScript = single.shownCommand.contains("\n") && !single.description.isEmpty
-    return
-      "\(subject): \(PlainText.line(isScript ? single.description : single.command, maxBytes: 160))"
-  }
-
   var headline: String {
     if let single { return single.headline }
     let (shared, own) = (sharedIncidents, notifications.filter(\.cause.isEmpty))

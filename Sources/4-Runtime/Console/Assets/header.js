@@ -1,16 +1,14 @@
-// The switches for the time zone, theme and module, and the compact header on a phone.
+// The header's navigation, and the time zone and theme in its menu.
 
 import { element } from "./dom.js";
 import { browserZone, chooseZone, zone } from "./time.js";
 
 function offerZones(select) {
   const first = [...new Set([browserZone, "UTC", zone()])];
-  const add = (names) => select.append(...names.map((name) => element("option", {}, name)));
-  add(first);
+  const options = (names) => names.map((name) => element("option", {}, name));
+  const others = Intl.supportedValuesOf("timeZone").filter((name) => !first.includes(name));
+  select.append(...options(first), element("optgroup", { label: "Other zones" }, ...options(others)));
   select.value = zone();
-  const addOthers = () => add(Intl.supportedValuesOf("timeZone").filter((name) => !first.includes(name)));
-  select.addEventListener("focus", addOthers, { once: true });
-  select.addEventListener("pointerdown", () => select.focus());
   select.addEventListener("change", () => chooseZone(select.value));
 }
 
@@ -27,15 +25,12 @@ function offerThemes(select) {
   });
 }
 
-// Shows or hides the search and the switches, which are collapsed on a phone.
-export function expandHeader(isOpen) {
-  document.querySelector("header").toggleAttribute("data-open", isOpen);
-  document.getElementById("header-toggle").ariaExpanded = isOpen;
-}
-
 export function startHeader() {
-  const toggle = document.getElementById("header-toggle");
-  toggle.addEventListener("click", () => expandHeader(toggle.ariaExpanded !== "true"));
+  const keys = document.getElementById("keys");
+  // Moving the focus also closes the menu that opened the preferences.
+  keys.addEventListener("toggle", ({ newState }) => {
+    if (newState === "open") keys.querySelector("input").focus();
+  });
   offerThemes(document.getElementById("page-theme"));
   offerZones(document.getElementById("page-zone"));
   const current = document.querySelector(".bar nav [aria-current]");

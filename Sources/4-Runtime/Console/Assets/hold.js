@@ -48,11 +48,12 @@ function describe(part, page, isPointedAt) {
   return [left, Math.round(box.top - origin.top), target].join();
 }
 
-// Log lines are not copied, because there are many and a refresh never changes them.
+// Log lines and time zones are not copied, because there are many and a refresh never changes them.
 function copyOf(node, twins) {
   const copy = node.cloneNode();
   twins.set(node, copy);
-  if (node.id !== "lines") for (const child of node.childNodes) copy.append(copyOf(child, twins));
+  if (["lines", "page-zone"].includes(node.id)) return copy;
+  for (const child of node.childNodes) copy.append(copyOf(child, twins));
   return copy;
 }
 

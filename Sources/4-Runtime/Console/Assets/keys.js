@@ -1,7 +1,6 @@
 // Keyboard shortcuts, and the preferences that this browser stores.
 
 import { base } from "./base.js";
-import { expandHeader } from "./header.js";
 
 const root = document.documentElement;
 const places = {
@@ -21,10 +20,7 @@ function onKey(event) {
   const isTyping = event.target.matches("input:not([type=checkbox]), textarea, select");
   if (isTyping || event.ctrlKey || event.metaKey || event.altKey || "nokeys" in root.dataset) return;
   const actions = {
-    "/": () => {
-      expandHeader(true);
-      document.getElementById("search").focus();
-    },
+    "/": () => document.getElementById("search").focus(),
     "?": () => document.getElementById("keys").togglePopover(),
     f: () => document.querySelector(".filter input:not([type=hidden])")?.focus(),
     j: () => step(1),

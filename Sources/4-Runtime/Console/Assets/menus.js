@@ -18,7 +18,7 @@ function onKey(event) {
   } else if (by && menu && !event.target.matches("select")) {
     event.preventDefault();
     menu.open = true;
-    const items = [...menu.querySelectorAll("a, button, input, select")].filter((one) => one.offsetParent);
+    const items = [...menu.querySelectorAll("a, button, input, select")].filter((it) => it.offsetParent);
     const index = items.indexOf(event.target);
     items.at(index < 0 ? Math.min(by, 0) : (index + by) % items.length)?.focus();
   }

@@ -20,11 +20,9 @@ struct OutcomeChart {
     async throws -> HTML
   {
     let kinds = ChartRange.Kind.allCases.filter { $0.isDaily || job != nil }
-    // A history of one or two days would show as a single bar among thirty, so it gets a shorter
-    // range.
-    let usual: ChartRange.Kind =
-      job == nil || days.days.contains { context.now - ($0.startTime ?? context.now) > .hours(48) }
-      ? .month : days.days.count > 1 ? .day : .hour
+    // The overview shows last night. A job's short history would be a single bar among thirty days.
+    let isOld = days.days.contains { context.now - ($0.startTime ?? context.now) > .hours(48) }
+    let usual: ChartRange.Kind = job == nil || job != "" && isOld ? .month : .day
     let kind = kinds.first { $0.rawValue == context.input["range"] } ?? usual
     var chart = OutcomeChart(ChartRange(kind, now: context.now))
     var remark = HTML()

@@ -41,12 +41,17 @@ extension EditableResource {
 
   var link: Link { Self.home / name }
 
-  func editButtons(_ context: RequestContext) -> [HTML] {
-    let context = context.over(name: name)
-    return [
-      context.button("Edit…", link / "edit", for: Self.editorRole),
-      context.button("Delete…", link / "delete", for: Self.editorRole),
-    ]
+  /// Returns the heading of the resource's page, which adds Edit to `actions` and Delete to `menu`.
+  func heading(
+    _ kind: String, about: String, actions: [HTML] = [], menu: [HTML] = [], isEditMain: Bool = true,
+    _ context: RequestContext
+  ) -> HTML {
+    let own = context.over(name: name)
+    let edit = own.button("Edit…", link / "edit", for: Self.editorRole, isMain: isEditMain)
+    return .heading(
+      "\(HTML.link(kind, Self.home)) \(name)", about: .excerpt(about, bytes: 4_000),
+      actions: isEditMain ? [edit] + actions : actions + [edit],
+      menu: menu + [own.button("Delete…", link / "delete", for: Self.editorRole)])
   }
 
   /// - Parameter next: the token of the next page.

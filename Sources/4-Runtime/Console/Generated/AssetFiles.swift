@@ -58,7 +58,8 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
 ("console.css", ###"""
 /* Colours and sizes */
 :root {
-  color-scheme: light dark;
+  --scheme: light dark;
+  color-scheme: var(--scheme);
   --canvas: light-dark(#f7f8fa, #0d1115);
   --page: light-dark(#fff, #151a20);
   --panel: light-dark(#eff2f6, #1e252d);
@@ -75,8 +76,8 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
   --row: 36px;
   --gutter: max(24px, 50% - 680px);
 }
-:root[data-theme=light] { color-scheme: light }
-:root[data-theme=dark] { color-scheme: dark }
+:root[data-theme=light] { --scheme: light }
+:root[data-theme=dark] { --scheme: dark }
 :root[data-compact] { --row: 24px }
 .done { --tone: var(--done) }
 .running { --tone: var(--link) }
@@ -118,8 +119,7 @@ main:focus-visible { outline: none }
   display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; min-height: 48px;
   color-scheme: dark; background: #14233a; color: var(--text);
 }
-.bar form .muted { margin-right: 4px }
-.bar :is(input, button) { background: none }
+#search, #page-menu > summary { background: none }
 .brand { display: flex; gap: 8px; color: inherit; font-weight: 600; text-decoration: none }
 .bar nav { position: relative; display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
 .bar nav a {
@@ -129,18 +129,16 @@ main:focus-visible { outline: none }
 .bar nav a:hover { color: var(--text) }
 .bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -3px var(--link) }
 #search { width: 140px }
-#header-toggle { display: none }
+#page-menu > summary span { max-width: 110px; overflow: hidden; text-overflow: ellipsis }
+#page-menu > div { width: 300px; color-scheme: var(--scheme) }
+#page-menu label {
+  display: flex; align-items: center; justify-content: space-between; padding: 4px 4px 4px 12px;
+}
+#page-menu select { width: 180px }
 .context { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; padding-top: 8px }
 #strip { display: contents }
-.health { display: flex; flex: 1 1 auto; flex-wrap: wrap; gap: 0 16px }
-.health, .switches { font-size: 12px }
-.switches { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; color: var(--muted) }
-#page-zone, #page-theme, #module-switch summary {
-  min-height: 28px; padding: 3px 8px; border: 1px solid var(--edge); border-radius: 6px;
-  background: var(--page); color: var(--text); font-weight: 400;
-}
-#page-zone { width: 152px }
-#page-zone, #page-theme { margin-left: 4px }
+.health { display: flex; flex: 1 1 auto; flex-wrap: wrap; gap: 0 16px; font-size: 12px }
+#module-switch summary { min-height: 24px; padding: 1px 8px; font-size: 12px }
 #module-switch:not([data-module=""]) summary { background: var(--link); color: var(--page) }
 .menu > div, .floating > *, .ticks {
   border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page);
@@ -168,7 +166,7 @@ header:has(+ main[data-refresh="0"]) .floating { bottom: 76px }
 header:has([data-kind="404"]) ~ main .actions { display: none }
 header:has([data-kind=lost]) .health > :first-child { visibility: hidden }
 main { padding-block: 12px 16px }
-footer { padding-block: 8px 96px }
+footer { height: 96px }
 #keys { padding: 24px; max-width: 440px; border: 1px solid var(--edge); border-radius: 8px }
 #keys { background: var(--page); color: inherit }
 #keys label { display: block; margin-top: 8px }
@@ -243,13 +241,6 @@ progress { appearance: none; overflow: hidden; border: 0; border-radius: 4px; ba
 progress::-webkit-progress-bar { background: var(--line) }
 progress::-webkit-progress-value { background: var(--link) }
 progress::-moz-progress-bar { background: var(--link) }
-.due-times { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 16px; padding: 0; list-style: none }
-.due-times li { display: grid; flex: 1; padding: 8px 12px; border-radius: 6px; background: var(--panel) }
-.due-times .badge { justify-self: start }
-.due-times .now {
-  flex: none; align-content: center; padding: 0 8px; border-radius: 0; border-left: 2px solid var(--link);
-  background: none; color: var(--link); font-size: 12px;
-}
 .tree ul { padding: 0; list-style: none }
 .tree ul ul { margin-left: 10px; padding-left: 10px; border-left: 1px solid var(--edge) }
 .tree li > div { width: fit-content; padding: 3px 6px; border-radius: 4px }
@@ -373,7 +364,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .minor { display: none }
   .bar nav { order: 1; flex-basis: 100%; margin-inline: -8px }
   .bar [role=search] { margin: 8px 0 0 auto }
-  .bar .brand, .bar form + form { margin-top: 8px }
+  .bar .brand, #page-menu { margin-top: 8px }
   td:not(.wide, .actions) { max-width: 200px }
 }
 @media (max-width: 860px) {
@@ -381,7 +372,6 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .bar { column-gap: 8px }
   .bar nav { padding-right: 24px; mask: linear-gradient(to left, transparent, #000 40px) }
   .bar nav a { padding-block: 12px }
-  .bar form + form .muted { display: none }
   table, tbody { display: block }
   /* Only the column headers that sort or select rows stay visible. */
   thead, thead tr { display: flex; flex-wrap: wrap; align-items: center }
@@ -402,12 +392,14 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td.wide { order: 1; width: auto; flex: 1 1 72% }
   #events td.wide { max-width: 100% }
   td.actions { order: 2; margin-left: auto }
-  tr:has(> td.actions > :only-child) { position: relative; min-height: 61px; padding-right: 96px }
-  td.actions:has(> :only-child) { position: absolute; right: 12px; width: 84px }
+  tr:has(> td.actions > :only-child:not(.menu)) {
+    position: relative; min-height: 61px; padding-right: 96px;
+  }
+  td.actions:has(> :only-child:not(.menu)) { position: absolute; right: 12px; width: 84px }
   /* "Acknowledge" is too long for that column. */
   #incidents tbody tr { padding-right: 12px }
   #incidents td.actions { position: static; width: auto }
-  td.actions > .button:only-child, td.actions > :only-child button {
+  td.actions > .button:only-child, td.actions > form:only-child button {
     padding-inline: 6px; white-space: normal; overflow-wrap: normal; line-height: 16px;
     text-align: center;
   }
@@ -418,28 +410,35 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .ticks { gap: 4px }
   .about { margin-top: 8px }
   .callout > :first-child { flex-basis: 200px }
-  .due-times {
-    display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px; font-size: 12px;
-  }
-  .due-times li { padding: 4px 8px }
-  .due-times time { white-space: normal }
-  .due-times .now { grid-column: 1 / -1; padding: 0; border: 0; border-top: 2px solid var(--link) }
   #lines pre > span { padding-left: calc(12px + 2ch); text-indent: -2ch }
 }
-/* On a phone, the header is one bar and the cluster's health. A button reveals the search and the switches.
-   A selected module stays visible, because it filters the page. */
-@media (max-width: 600px) and (scripting: enabled) {
+/* On a phone, the header is one bar and the cluster's health. The search is an icon until it is used. */
+@media (max-width: 600px) {
+  .bar { flex-wrap: nowrap; column-gap: 4px }
   .bar:has(nav) .brand { margin: 0; padding: 12px 2px }
-  .bar:has(nav) .brand span { position: absolute; width: 1px; height: 1px; overflow: hidden }
-  .bar nav { order: 0; flex: 1 1 calc(100% - 100px); min-width: 0; margin: 0 }
-  #header-toggle { display: block; width: 44px; padding: 0; border: 0; font-size: 18px }
-  .bar [role=search], .bar form + form { margin: 0 0 8px }
-  .bar [role=search] { flex: 1 1 140px }
+  .bar:has(nav) .brand span, #page-menu > summary span {
+    position: absolute; width: 1px; height: 1px; overflow: hidden;
+  }
+  .bar nav { order: 0; flex: 1; min-width: 0; margin: 0 }
+  .bar [role=search], #page-menu { position: relative; margin: 0 }
+  #page-menu { position: static }
+  #page-menu > summary { justify-content: center; width: 36px; padding: 0; border: 0 }
+  #page-menu > summary::after { all: unset; content: "☰" / ""; font-size: 18px }
+  #page-menu > div { inset-inline: var(--gutter); width: auto }
+  #search:not(:focus) { width: 36px; opacity: 0 }
+  .bar [role=search]:not(:focus-within)::before {
+    content: ""; position: absolute; inset: 0; width: 13px; height: 13px; margin: auto;
+    border: 2px solid; border-radius: 50%; translate: -1px -1px;
+  }
+  .bar [role=search]:not(:focus-within)::after {
+    content: ""; position: absolute; inset: 0; width: 6px; height: 2px; margin: auto;
+    background: currentColor; translate: 5px 5px; rotate: 45deg; pointer-events: none;
+  }
+  .bar:has(#search:focus) nav { display: none }
+  .bar [role=search]:focus-within { flex: 1 }
   #search { width: 100% }
   .context { padding-top: 4px }
-  header:not([data-open]) :is(.bar form, .health > .muted, .switches > :is(label, a), [data-module=""]) {
-    display: none;
-  }
+  .health > .muted { display: none }
 }
 
 """###),
@@ -1119,19 +1118,17 @@ form.querySelector("[aria-invalid]")?.focus();
 
 """###),
 ("header.js", ###"""
-// The switches for the time zone, theme and module, and the compact header on a phone.
+// The header's navigation, and the time zone and theme in its menu.
 
 import { element } from "./dom.js";
 import { browserZone, chooseZone, zone } from "./time.js";
 
 function offerZones(select) {
   const first = [...new Set([browserZone, "UTC", zone()])];
-  const add = (names) => select.append(...names.map((name) => element("option", {}, name)));
-  add(first);
+  const options = (names) => names.map((name) => element("option", {}, name));
+  const others = Intl.supportedValuesOf("timeZone").filter((name) => !first.includes(name));
+  select.append(...options(first), element("optgroup", { label: "Other zones" }, ...options(others)));
   select.value = zone();
-  const addOthers = () => add(Intl.supportedValuesOf("timeZone").filter((name) => !first.includes(name)));
-  select.addEventListener("focus", addOthers, { once: true });
-  select.addEventListener("pointerdown", () => select.focus());
   select.addEventListener("change", () => chooseZone(select.value));
 }
 
@@ -1148,15 +1145,12 @@ function offerThemes(select) {
   });
 }
 
-// Shows or hides the search and the switches, which are collapsed on a phone.
-export function expandHeader(isOpen) {
-  document.querySelector("header").toggleAttribute("data-open", isOpen);
-  document.getElementById("header-toggle").ariaExpanded = isOpen;
-}
-
 export function startHeader() {
-  const toggle = document.getElementById("header-toggle");
-  toggle.addEventListener("click", () => expandHeader(toggle.ariaExpanded !== "true"));
+  const keys = document.getElementById("keys");
+  // Moving the focus also closes the menu that opened the preferences.
+  keys.addEventListener("toggle", ({ newState }) => {
+    if (newState === "open") keys.querySelector("input").focus();
+  });
   offerThemes(document.getElementById("page-theme"));
   offerZones(document.getElementById("page-zone"));
   const current = document.querySelector(".bar nav [aria-current]");
@@ -1216,11 +1210,12 @@ function describe(part, page, isPointedAt) {
   return [left, Math.round(box.top - origin.top), target].join();
 }
 
-// Log lines are not copied, because there are many and a refresh never changes them.
+// Log lines and time zones are not copied, because there are many and a refresh never changes them.
 function copyOf(node, twins) {
   const copy = node.cloneNode();
   twins.set(node, copy);
-  if (node.id !== "lines") for (const child of node.childNodes) copy.append(copyOf(child, twins));
+  if (["lines", "page-zone"].includes(node.id)) return copy;
+  for (const child of node.childNodes) copy.append(copyOf(child, twins));
   return copy;
 }
 
@@ -1299,7 +1294,6 @@ export function reasonToHold(change) {
 // Keyboard shortcuts, and the preferences that this browser stores.
 
 import { base } from "./base.js";
-import { expandHeader } from "./header.js";
 
 const root = document.documentElement;
 const places = {
@@ -1319,10 +1313,7 @@ function onKey(event) {
   const isTyping = event.target.matches("input:not([type=checkbox]), textarea, select");
   if (isTyping || event.ctrlKey || event.metaKey || event.altKey || "nokeys" in root.dataset) return;
   const actions = {
-    "/": () => {
-      expandHeader(true);
-      document.getElementById("search").focus();
-    },
+    "/": () => document.getElementById("search").focus(),
     "?": () => document.getElementById("keys").togglePopover(),
     f: () => document.querySelector(".filter input:not([type=hidden])")?.focus(),
     j: () => step(1),
@@ -1876,7 +1867,8 @@ details.menu > div .destructive { color: var(--failed) }
 /* On a narrow screen, the button can be anywhere in its row, so the list spans the row. */
 @media (max-width: 860px) {
   .menu { position: static }
-  .heading, .callout, .context, tbody tr { position: relative }
+  .heading, .callout, .context, .filter, tbody tr { position: relative }
+  .context .menu > div { margin-inline: var(--gutter) }
   .menu > div { inset-inline: 0; width: auto; min-width: 0; max-width: none }
   .heading .menu > summary { padding-inline: 8px; font-size: 12px }
 }
@@ -1903,7 +1895,7 @@ function onKey(event) {
   } else if (by && menu && !event.target.matches("select")) {
     event.preventDefault();
     menu.open = true;
-    const items = [...menu.querySelectorAll("a, button, input, select")].filter((one) => one.offsetParent);
+    const items = [...menu.querySelectorAll("a, button, input, select")].filter((it) => it.offsetParent);
     const index = items.indexOf(event.target);
     items.at(index < 0 ? Math.min(by, 0) : (index + by) % items.length)?.focus();
   }

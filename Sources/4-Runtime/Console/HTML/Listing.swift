@@ -60,11 +60,11 @@ struct Listing {
     pageToken.isEmpty && next.isEmpty ? records.sorted { name($0) < name($1) } : records
   }
 
-  func box(example: String) -> HTML {
+  func box(example: String, more: HTML = "") -> HTML {
     let kept = here.query.pairs.filter { $0.name != "filter" && !$0.name.hasPrefix("page") }
     return """
       <form class="filter" id="filter" action="\(here.withoutQuery)" data-keep>\(Form.hidden(kept))\
-      \(input(example: example))<button>Filter</button></form>\(refusal)
+      \(input(example: example))<button>Filter</button>\(more)</form>\(refusal)
       """
   }
 

@@ -58,23 +58,13 @@ extension Page {
       let mark: HTML = section.target == current ? #" aria-current="page""# : ""
       return #"<a href="\#(section.target)"\#(mark)>\#(section.name)</a>"#
     }
-    let name = context.identity.displayName
-    let person: HTML = """
-      <form method="post" action="\(Link("sign-out"))">\
-      <span class="muted">\(name.isEmpty ? context.identity.principal : name)</span> \
-      <button>Sign out</button></form>
-      """
     return frame(
       """
       <header><a class="skip" href="#main">Skip to content</a><div \
-      class="bar">\(Page.brand)<nav aria-label="Pages">\(links)</nav><button id="header-toggle" \
-      class="scripted" aria-expanded="false" aria-label="Search and settings">☰</button><form \
-      role="search" action="\(Link("search"))"><input id="search" name="q" type="search" \
-      aria-label="Search" placeholder="Search  \
-      /"></form>\(if: context.identity.accessEnabled, person)</div><div \
-      class="context">\(strip)<div \
-      class="switches">\(modules)\(Page.zoneSwitch)\(Page.themeSwitch)<a \
-      href="\(Manual.page(about: context.here))" target="_blank">Manual</a></div></div><div \
+      class="bar">\(Page.brand)<nav aria-label="Pages">\(links)</nav><form role="search" \
+      action="\(Link("search"))"><input id="search" name="q" type="search" aria-label="Search" \
+      placeholder="Search  /"></form>\(Page.menu(context))</div><div class="context">\(strip)<span \
+      class="scriptless small muted">Times are in UTC</span>\(modules)</div><div \
       class="floating"><div id="connection" role="alert"></div><div id="held" \
       hidden><span></span><button>Update</button></div></div><div id="notice" \
       role="status">\(notice)</div></header>\(main)\(Page.footer)
@@ -106,21 +96,27 @@ extension Page {
   }
 
   /// Preloads the modules that `main.js` imports, so that the browser fetches them in parallel.
-  private static let imports = "base dom header hold keys live menus ticks time".split(
-    separator: " "
-  )
-  .map { name -> HTML in #"<link rel="modulepreload" href="\#(Assets.link(name + ".js"))">"# }
+  private static let imports = "base dom header hold keys live menus ticks time"
+    .split(separator: " ")
+    .map { #"<link rel="modulepreload" href="\#(Assets.link($0 + ".js"))">"# as HTML }
 
-  private static let zoneSwitch: HTML = """
-    <span class="scriptless">Times are in UTC</span><label class="scripted">Time zone <select \
-    id="page-zone" autocomplete="off"></select></label>
-    """
-
-  private static let themeSwitch: HTML = """
-    <label class="scripted">Theme <select id="page-theme" autocomplete="off">\
-    <option value="system">System</option><option value="light">Light</option>\
-    <option value="dark">Dark</option></select></label>
-    """
+  /// Returns the header's menu, which has the name of the user who is signed in.
+  private static func menu(_ context: RequestContext) -> HTML {
+    let user = context.identity
+    let name = user.displayName.isEmpty ? user.principal : user.displayName
+    let signOut: HTML =
+      #"<form method="post" action="\#(Link("sign-out"))"><button>Sign out</button></form>"#
+    return """
+      <details class="menu" id="page-menu"><summary><span>\(user.accessEnabled ? name : "Menu")</span>\
+      </summary><div><label class="scripted">Time zone <select id="page-zone" \
+      autocomplete="off"></select></label><label class="scripted">Theme <select id="page-theme" \
+      autocomplete="off"><option value="system">System</option><option value="light">Light</option>\
+      <option value="dark">Dark</option></select></label><button class="scripted" \
+      popovertarget="keys">Shortcuts and preferences</button><a \
+      href="\(Manual.page(about: context.here))" target="_blank">Manual</a>\
+      \(if: user.accessEnabled, signOut)</div></details>
+      """
+  }
 
   private static let brand: HTML = """
     <a class="brand" href="\(Link.overview)"><img src="\(Assets.link("icon.svg"))" alt="" \
@@ -128,8 +124,7 @@ extension Page {
     """
 
   private static let footer: HTML = """
-    <footer><button class="plain" popovertarget="keys">Shortcuts and preferences</button><div \
-    id="keys" popover><h2>Keyboard shortcuts</h2><dl \
+    <footer><div id="keys" popover><h2>Keyboard shortcuts</h2><dl \
     class="facts"><div><dt><kbd>/</kbd></dt><dd>Search</dd></div><div><dt><kbd>f</kbd></dt><dd>Filter \
     this list</dd></div><div><dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>Next or previous \
     row</dd></div><div><dt><kbd>g</kbd>, then a letter</dt><dd>Go to <b>o</b>verview, \

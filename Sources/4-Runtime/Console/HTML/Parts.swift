@@ -110,25 +110,23 @@ extension RequestContext {
     _ label: String, _ target: Link, for role: Access.Role = .operator, isMain: Bool = false
   ) -> HTML {
     guard may(role) else { return "" }
-    let destroys = ["Delete", "Discard", "Purge", "Remove", "Revoke"].contains {
-      label.hasPrefix($0)
-    }
-    let look: HTML = isMain ? " main" : destroys ? " destructive" : ""
+    let verbs = ["Delete", "Discard", "Purge", "Remove", "Revoke"]
+    let look: HTML = isMain ? " main" : verbs.contains(where: label.hasPrefix) ? " destructive" : ""
     return #"<a class="button\#(look)" href="\#(target)">\#(label)</a>"#
   }
 
   /// Returns a button for a form that shows an action's plan, and then returns to this page.
-  func formButton(_ label: String, _ form: Link) -> HTML {
-    button(label, form.with(Form.backName, here.text))
+  func formButton(_ label: String, _ form: Link, isMain: Bool = false) -> HTML {
+    button(label, form.with(Form.backName, here.text), isMain: isMain)
   }
 
   /// Returns a button that acts immediately and returns to this page. Use it for actions that need
   /// no input and start no waiting work.
-  func post(_ label: String, _ target: Link, for role: Access.Role = .operator) -> HTML {
-    guard may(role) else { return "" }
+  func post(_ label: String, _ target: Link, isMain: Bool = false) -> HTML {
+    guard may(.operator) else { return "" }
     return """
       <form method="post" action="\(target.with(Form.backName, here.text))">\
-      <button>\(label)</button></form>
+      <button\(if: isMain, #" class="main""#)>\(label)</button></form>
       """
   }
 }

@@ -100,6 +100,17 @@ extension HTML {
     isSkipped ? "\(time(due)) \(Badge.html("SKIPPED", .warning))" : time(due)
   }
 
+  /// Returns nothing for zero, so that a list of facts omits the entry.
+  static func nonzero(_ number: some BinaryInteger) -> HTML {
+    text(number == 0 ? "" : number.grouped)
+  }
+
+  /// Joins the first names with commas, and counts the rest.
+  static func list(_ names: [String], maximum: Int = 200, as html: (String) -> HTML) -> HTML {
+    let rest: HTML = names.count > maximum ? " and \((names.count - maximum).grouped) more" : ""
+    return HTML(names.prefix(maximum).map(html), separator: ", ") + rest
+  }
+
   static func duration(_ duration: TimeSpan?) -> HTML { text(duration?.brief ?? "") }
 
   /// Renders a count as a link to the counted records. Zero is muted and has no link.

@@ -47,7 +47,7 @@ enum StatusStrip {
     warning.code == .noProgress || warning.code == .memberImpaired
   }
 
-  static func health(_ status: ClusterStatus) -> HTML {
+  private static func health(_ status: ClusterStatus) -> HTML {
     let impaired = status.members.count { $0.voter && $0.up && $0.impairment != .unspecified }
     let look: Badge.Look =
       status.leader.isEmpty || status.stallDuration != nil

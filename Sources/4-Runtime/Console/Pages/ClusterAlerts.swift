@@ -3,28 +3,16 @@ import Units
 
 /// The overview's table of alerts about hosts, notifications, consumers and tokens.
 struct ClusterAlerts {
-  private struct Kind {
-    let kind: Alert.Kind
-    let state: String
-    let noun: String
-    /// The page that lists all resources of this kind.
-    let list: Link
-  }
-
-  private static var kinds: [Kind] {
-    [
-      Kind(kind: .absentHost, state: "AWAY", noun: "host", list: .hosts),
-      Kind(
-        kind: .unreachableRecipient, state: "UNDELIVERED", noun: "unreachable recipient",
-        list: .notifications),
-      Kind(
-        kind: .laggingConsumer, state: "LAGGING", noun: "consumer",
-        list: Link.consumers.with("filter", "lagging = true")),
-      Kind(kind: .expiringToken, state: "EXPIRING", noun: "token", list: .access),
-      Kind(kind: .lockedOutAuthor, state: "LOCKED_OUT", noun: "author", list: .schedules),
-      Kind(kind: .failingLogBucket, state: "FAILING", noun: "log bucket", list: SettingsPages.link),
-    ]
-  }
+  /// Each kind of alert, with the check that opens its incidents and the page that lists its subjects.
+  static let kinds: [(kind: Alert.Kind, state: String, check: String, noun: String, list: Link)] = [
+    (.absentHost, "AWAY", "hosts", "host", .hosts),
+    (.unreachableRecipient, "UNDELIVERED", "notices", "unreachable recipient", .notifications),
+    (.laggingConsumer, "LAGGING", "consumers", "consumer", laggingConsumers),
+    (.expiringToken, "EXPIRING", "tokens", "token", .access),
+    (.lockedOutAuthor, "LOCKED_OUT", "authors", "author", .schedules),
+    (.failingLogBucket, "FAILING", "bucket", "log bucket", SettingsPages.link),
+  ]
+  private static let laggingConsumers = Link.consumers.with("filter", "lagging = true")
 
   private let context: RequestContext
   private let status: ClusterStatus
@@ -39,7 +27,8 @@ struct ClusterAlerts {
     status.alertCounts.first { $0.name == kind.word }?.count ?? 0
   }
 
-  var html: HTML {
+  /// - Parameter notes: the result of `IncidentPages.acknowledgements`.
+  func html(notes: [String: HTML]) -> HTML {
     var table = Table(
       "alerts", ["State", "Name", .init("Details", .wide), .init("Since", .named), .actions])
     var rest: [HTML] = []
@@ -47,14 +36,20 @@ struct ClusterAlerts {
       let alerts = status.alerts.filter { $0.kind == kind.kind }
       for (index, alert) in alerts.enumerated() {
         let isToken = alert.kind == .expiringToken
+        // The incident of a token has the token's ID, and all email shares one incident.
+        let id = notes.keys.first {
+          isToken
+            ? $0.hasPrefix("tokens/") && alert.message.contains($0.dropFirst(7))
+            : $0 == "\(kind.check)/\(alert.subject)"
+              || $0 == kind.check && (kind.check == "bucket" || alert.subject.contains("@"))
+        }
+        let problem = HTML.excerpt(DisplayName.problem(alert.message), bytes: 400)
         table.add(
           // A principal may have several tokens.
           "\(kind.state.lowercased()) \(alert.subject)\(isToken ? " \(index)" : "")",
           [
             Badge.html(kind.state, .warning), .link(alert.subject, page(of: alert) ?? kind.list),
-            .explanation(
-              .excerpt(DisplayName.problem(alert.message), bytes: 400), nextStep: advice(for: alert)
-            ),
+            .explanation(.line(problem, notes[id ?? ""]), nextStep: advice(for: alert)),
             isToken ? "" : .time(alert.time),
             action(for: alert),
           ])
@@ -77,7 +72,7 @@ struct ClusterAlerts {
   private func advice(for alert: Alert) -> HTML {
     switch alert.kind {
     case .absentHost:
-      "Open the host to see why it gets no work. If it is permanently gone, remove it."
+      "Start the host's worker again. If the absence is planned, silence or drain the host."
     case .unreachableRecipient: "Fix the mail server or the channel, or discard the notifications."
     case .laggingConsumer: "Check the consumer's job or program, or skip its pending events."
     case .expiringToken: "Rotate or revoke the token on the \(HTML.link("Access page", .access))."
@@ -88,7 +83,10 @@ struct ClusterAlerts {
 
   private func action(for alert: Alert) -> HTML {
     switch alert.kind {
-    case .absentHost: context.overCluster.button("Remove…", .host(alert.subject) / "forget")
+    case .absentHost:
+      HostPages.absenceActions(
+        alert.subject,
+        remove: context.overCluster.button("Remove…", .host(alert.subject) / "forget"), context)
     case .unreachableRecipient: context.notificationSettingsButton
     case .laggingConsumer: ConsumerPages.skipButton(alert.subject, context)
     default: ""

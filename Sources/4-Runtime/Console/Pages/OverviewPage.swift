@@ -37,14 +37,18 @@ enum OverviewPage {
     let alerts = try await parts.load("Alerts") { try await ClusterAlerts(context) }
     let findings =
       try await parts.load("Incidents") { try await IncidentPages.findings(context) } ?? ""
+    let notes = try await parts.load("Silences") {
+      try await IncidentPages.acknowledgements(context)
+    }
     let withAlerts =
       try await parts.load("Consumers") { try await ConsumerPages.withAlerts(context) } ?? []
     let approvals =
       try await parts.load("Approvals") { try await ApprovalPages.waiting(context) } ?? nil
     let summary = attention?.summary ?? SummarizeJobsResponse()
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
-      HTML.callout(
-        .failed, "Node <b>\(member.name)</b> is not responding at \(HTML.code(member.address)).",
+      let (name, address) = (member.name, HTML.code(member.address))
+      return HTML.callout(
+        .failed, "Node <b>\(name)</b> is not responding at \(address). \(notes?["member/" + name])",
         actions: context.button("View cluster", .cluster, for: .viewer))
     }
     // Lost events cannot be recovered, so they are shown but do not count as needing attention.
@@ -95,10 +99,11 @@ enum OverviewPage {
             context.button("Incidents", .incidents, for: .viewer), FreezePages.button(context),
           ]),
         HTML(down), context.callouts(warnings), parts.failures, summary.cutWarning,
-        findings, alerts?.html ?? "", attention?.html ?? "",
-        ConsumerPages.attention(withAlerts, context),
-        ApprovalPages.section(approvals, context), checklist ?? "",
-        attention == nil ? "" : tiles(summary, isWhole ? status : nil), recent ?? "",
+        findings, alerts?.html(notes: notes ?? [:]) ?? "", attention?.html ?? "",
+        ConsumerPages.attention(withAlerts, notes: notes ?? [:], context),
+        ApprovalPages.section(approvals, context),
+        attention == nil ? "" : tiles(summary, isWhole ? status : nil), checklist ?? "",
+        recent ?? "",
       ])
   }
 
@@ -112,8 +117,7 @@ enum OverviewPage {
   }
 
   private static func activity(running: UInt64, isWhole: Bool, _ context: RequestContext)
-    async throws
-    -> HTML
+    async throws -> HTML
   {
     let operations: ListOperationsResponse? = try await context.readIfServed(
       Methods.OperationService.listOperations,
@@ -147,8 +151,7 @@ enum OverviewPage {
       tile("Waiting", count("WAITING"), .executions(where: FilterText.waiting)),
       // The cluster's count also includes the dead letters of deleted jobs.
       tile(
-        "Unacknowledged failures", status?.deadLetters.grouped ?? count("DEAD_LETTERS"),
-        .deadLetters),
+        "Unresolved failures", status?.deadLetters.grouped ?? count("DEAD_LETTERS"), .deadLetters),
     ]
     if let status { tiles.append(tile("Workers", status.workers.grouped, .workers)) }
     if let late = status?.lateP99 { tiles.append(tile("Start delay (p99)", late.brief, .queues)) }

@@ -46,7 +46,7 @@ enum SelfService {
     return Page(
       job.name,
       [
-        .heading(.text(job.name), about: about(job), actions: [button(job, context)]),
+        .heading(.text(job.name), about: about(job), actions: [button(job, isMain: true, context)]),
         try await runs(of: job.name, context),
       ])
   }
@@ -76,8 +76,8 @@ enum SelfService {
       (job.approval?.by ?? .unspecified) == .unspecified ? nil : .muted("Needs approval"))
   }
 
-  private static func button(_ job: Job, _ context: RequestContext) -> HTML {
-    job.watched ? "" : context.button("Run…", job.link / "run", for: .runner)
+  private static func button(_ job: Job, isMain: Bool = false, _ context: RequestContext) -> HTML {
+    job.watched ? "" : context.button("Run…", job.link / "run", for: .runner, isMain: isMain)
   }
 
   private static func runs(of job: String, _ context: RequestContext) async throws -> HTML {

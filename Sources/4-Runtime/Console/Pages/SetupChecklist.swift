@@ -19,6 +19,7 @@ enum SetupChecklist {
     let settings = try await NotificationForms.storedSettings(context)
     let canAlert = settings.reachesOperators(
       channels: try await NotificationPages.allChannels(context))
+    let noKey = canAlert ? nil : try await SecretPages.missingKey(for: "an SMTP password", context)
     var (items, done) = ([HTML](), 0)
     func add(_ title: String, _ isDone: Bool, _ about: HTML, _ actions: HTML = "") {
       if isDone { done += 1 }
@@ -32,7 +33,8 @@ enum SetupChecklist {
     add("Create a job", status.jobs > 0, "Schedule a command, or a flow of several steps.", create)
     add(
       "Choose where alerts go", canAlert,
-      "Enter a mail server and the operators' addresses, or subscribe a webhook to all jobs.",
+      "Enter a mail server and the operators' addresses, or subscribe a webhook to all jobs. "
+        + .advice(noKey ?? ""),
       context.button("Set up email…", .noticeSettings)
         + context.button("Add webhook…", (.noticeChannels / "-" / "new").with("all_jobs", "true")))
     add(

@@ -97,6 +97,10 @@ enum ScheduleText {
         .init("SCHEDULE"), .init("JOB"), .init("WHEN"), .init("ZONE"), .init("NEXT"), .init("LAST"),
         .init("RUNS", .right), .init("SKIPS", .right), .init("MISSED", .right), .init("STATE"),
       ] + (wide ? [.init("ID")] : []), width: Terminal.width)
+    // The times are in this machine's zone, which need not be the schedule's zone beside them.
+    func zoned(_ time: Instant?) -> String {
+      time.map { "\(TimeText.moment($0, now: now)) \(TimeText.zone(at: $0))" } ?? "–"
+    }
     for schedule in schedules {
       let isStuck = schedule.nextRunTime == nil && !schedule.warnings.isEmpty
       let isJobDisabled = disabledJobs.contains(schedule.job)
@@ -108,8 +112,8 @@ enum ScheduleText {
       table.add(
         [
           schedule.name, schedule.job, timing(schedule), schedule.zone,
-          next(nextRun, isSkipped: schedule.nextRunSkipped, now: now) ?? "–",
-          schedule.lastRunTime.map { TimeText.moment($0, now: now) } ?? "–", "\(schedule.runs)",
+          zoned(nextRun) + (nextRun != nil && schedule.nextRunSkipped ? " (skipped)" : ""),
+          zoned(schedule.lastRunTime), "\(schedule.runs)",
           "\(schedule.skips)", "\(schedule.missed)", state,
         ] + (wide ? [schedule.id] : []))
     }

@@ -62,6 +62,9 @@ package enum TimeText {
       + String(repeating: "0", count: 3 - String(thousandths).count) + String(thousandths)
   }
 
+  /// Returns the abbreviation of this machine's time zone at an instant, such as `CET`.
+  static func zone(at time: Instant) -> String { local(time).zone }
+
   package static func now() -> Instant { WallClock.now }
 
   private static let months = [
@@ -75,6 +78,7 @@ package enum TimeText {
     var hour = 0
     var minute = 0
     var second = 0
+    var zone = ""
   }
 
   private static func local(_ time: Instant) -> Local {
@@ -84,7 +88,8 @@ package enum TimeText {
     _ = unsafe localtime_r(&seconds, &parts)
     return unsafe Local(
       year: Int(parts.tm_year) + 1_900, month: Int(parts.tm_mon) + 1, day: Int(parts.tm_mday),
-      hour: Int(parts.tm_hour), minute: Int(parts.tm_min), second: Int(parts.tm_sec))
+      hour: Int(parts.tm_hour), minute: Int(parts.tm_min), second: Int(parts.tm_sec),
+      zone: parts.tm_zone.map { unsafe String(cString: $0) } ?? "")
   }
 
   /// Converts a wall clock time that is stored as if it were UTC to an instant in this machine's

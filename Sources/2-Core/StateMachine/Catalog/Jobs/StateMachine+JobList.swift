@@ -7,6 +7,7 @@ extension StateMachine {
     .init("create_time", .time),
     "owner", "command", "user", "event", "host", .init("failing", .flag),
     .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
+    "team", .init("edition", .oneOf(Edition.allCases.map(\.text))), .init("watched", .flag),
     "labels.",
   ]
 
@@ -22,6 +23,9 @@ extension StateMachine {
     case "command": return .text(jobs[version: current].definition.message.command)
     case "user": return .text(jobs[version: current].definition.message.user)
     case "event": return .text(jobs[version: current].definition.listenerPattern ?? "")
+    case "team": return .text(access.teams.owner(of: module(ofJob: slot)) ?? "")
+    case "edition": return .text(jobs[version: current].definition.message.knownEdition.text)
+    case "watched": return .flag(jobs[version: current].definition.policy.isWatched)
     case "enabled": return .flag(jobs[version: current].definition.isEnabled)
     case "create_time": return .time(jobs[job: slot].created)
     case "failing": return .flag(jobs[job: slot].counts.statistics.failingSince != nil)

@@ -60,9 +60,9 @@ enum AccessPages {
       [
         ClusterPage.heading(
           actions: [
+            context.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
             context.button("People", PeoplePages.address, for: .admin),
             context.button("Single sign-on", Issuer.home, for: .admin),
-            context.button("Grant a role…", .access / "grant", for: .admin, isMain: true),
           ],
           context),
         context.identity.accessEnabled ? "" : open,

@@ -39,8 +39,7 @@ enum ClusterPage {
       "members",
       [
         "Member", "Role", "Address", .init("Details", .wide), .init("Lag", .number),
-        .init("Disk free", .number),
-        .init("Uptime", .number), .init("Version", .minor), .actions,
+        .init("Disk free", .number), .init("Uptime", .number), .init("Version", .minor), .actions,
       ])
     for member in status.members {
       let hasStatistics = member.up && member.uptime != nil
@@ -55,22 +54,16 @@ enum ClusterPage {
           status.members.count > 1 ? actions(member, context.overCluster) : "",
         ])
     }
-    let spare =
-      status.leader.isEmpty || status.stallDuration != nil
-      ? "No changes are saved and no jobs start until the cluster has a leader that makes progress."
-      : status.tolerates == 0
-        ? "The cluster stops if one more voter fails."
-        : """
-        The cluster keeps running if \(status.tolerates.of("voter")) \
-        \(status.tolerates == 1 ? "fails" : "fail" as String).
-        """
+    // The status line above every page already names the leader and the redundancy.
+    let isStopped = status.leader.isEmpty || status.stallDuration != nil
+    let stop: HTML =
+      "No changes are saved and no jobs start until the cluster has a leader that makes progress."
     let add = context.overCluster.button("Add member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [
         heading(actions: [add], context),
-        #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
-        #"<p class="about">\#(spare)</p>"#,
+        .callout(.failed, isStopped ? stop : ""),
         context.callouts(status.codedWarnings.filter { !StatusStrip.shows($0) }),
         table.html,
         .section(
@@ -124,7 +117,7 @@ enum ClusterPage {
       member.up && member.role == .follower && member.impairment == .unspecified
         ? context.button("Make leader…", link / "lead", for: .admin) : "",
       member.role == .learner ? context.button("Promote…", link / "promote", for: .admin) : "",
-      context.button("Remove…", link / "remove", for: .admin),
+      .menu("More", context.button("Remove…", link / "remove", for: .admin)),
     ])
   }
 }

@@ -54,9 +54,7 @@ enum IssuerPages {
     return Page(
       "Issuer \(issuer.name)", refresh: 0,
       [
-        .heading(
-          "Issuer \(issuer.name)", about: .text(issuer.description),
-          actions: [grant, test] + issuer.editButtons(context)),
+        issuer.heading("Issuer", about: issuer.description, actions: [test, grant], context),
         .facts(facts),
       ])
   }

@@ -67,14 +67,13 @@ enum SecretPages {
       ("Version", .text(String(secret.version))), ("Updated", .time(secret.updateTime)),
       ("Encryption key", .code(secret.key)), ("Labels", .labels(secret.labels)),
     ])
+    let update = context.button(
+      "Update value…", secret.link / "set", for: context.managerRole, isMain: true)
     return Page(
       "Secret \(secret.name)", refresh: 5,
       [
-        .heading(
-          "\(HTML.link("Secret", .secrets)) \(secret.name)",
-          about: .excerpt(secret.description, bytes: 4_000),
-          actions: [context.button("Update value…", secret.link / "set", for: context.managerRole)]
-            + secret.editButtons(context)),
+        secret.heading(
+          "Secret", about: secret.description, actions: [update], isEditMain: false, context),
         .section("Details", details),
       ])
   }
@@ -85,6 +84,7 @@ enum SecretPages {
     let name = Field("name", "Name", hint: teamHint(context) ?? Secret.nameHint).required
     var form = Form(
       "New secret", [name, value] + rows.map { $0.field(Secret()) }, context, back: .secrets)
+    form.about = .text(try await missingKey(for: "secrets", context) ?? "")
     form.command = rows.command(CLICommand("secret set", form["name"]), form.values)
     return form.submits("Create") { values in
       let secret = try rows.read(
@@ -117,6 +117,15 @@ enum SecretPages {
     return form.submits("Rotate", done: "All secrets are now encrypted with the newest key.") { _ in
       try await context.perform(Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest())
     }
+  }
+
+  /// Returns a warning if this node has no encryption key. Only admins may read the keys.
+  static func missingKey(for what: String, _ context: RequestContext) async throws -> String? {
+    guard context.overCluster.may(.admin) else { return nil }
+    let keys: SecretKeys? = try await context.readIfServed(
+      Methods.SecretService.getSecretKeys, GetSecretKeysRequest(local: true))
+    guard let own = keys?.nodes.first, own.keys.isEmpty else { return nil }
+    return "Node \(own.node) cannot store \(what) yet, because \(own.problem)."
   }
 
   /// Explains the names of new secrets to a user who may create them only within a team.

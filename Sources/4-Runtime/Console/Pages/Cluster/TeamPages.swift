@@ -19,7 +19,7 @@ enum TeamPages {
       ])
     for team in listing.sorted(list.teams, more: list.nextPageToken, by: \.name) {
       let cells: [HTML] = [
-        .link(team.name, team.link), names(team.operators, maximum: 3, as: HTML.person),
+        .link(team.name, team.link), .list(team.operators, maximum: 3, as: HTML.person),
         .text(team.hosts.count.grouped), outcome(of: team.lastSync),
         .muted(.excerpt(team.description)),
       ]
@@ -34,10 +34,10 @@ enum TeamPages {
   static func one(_ context: RequestContext) async throws -> Page {
     let team = try await Team.find(context)
     let reach = team.reach ?? Team.Reach()
-    func people(_ list: [String]) -> HTML { names(list, as: HTML.person) }
-    func code(_ list: [String]) -> HTML { names(list, as: HTML.code) }
-    func queues(_ list: [String]) -> HTML { names(list) { context.link(queue: $0) } }
-    func links(_ list: [String], _ home: Link) -> HTML { names(list) { HTML.link($0, home / $0) } }
+    func people(_ list: [String]) -> HTML { .list(list, as: HTML.person) }
+    func code(_ list: [String]) -> HTML { .list(list, as: HTML.code) }
+    func queues(_ list: [String]) -> HTML { .list(list) { context.link(queue: $0) } }
+    func links(_ list: [String], _ home: Link) -> HTML { .list(list) { HTML.link($0, home / $0) } }
     let sync: [(String, HTML?)] = [
       ("Last sync", outcome(of: team.lastSync)), ("Commit", HTML.code(team.lastSync?.commit ?? "")),
       ("Labels", HTML.labels(team.labels)),
@@ -47,9 +47,9 @@ enum TeamPages {
       ("Viewers", people(team.viewers)), ("Syncers", people(team.syncers)),
     ]
     let owned: [(String, HTML?)] = [
-      ("Modules", links(reach.modules, .modules)), ("Jobs", links(reach.jobs, .jobs)),
-      ("Queues", queues(reach.queues)), ("Pools", links(reach.pools, .pools)),
-      ("Events", code([team.name, team.name + ".**"])), ("Secrets", code(reach.secrets)),
+      ("Modules", links(reach.modules, .modules)), ("Queues", queues(reach.queues)),
+      ("Pools", links(reach.pools, .pools)), ("Events", code([team.name, team.name + ".**"])),
+      ("Secrets", code(reach.secrets)),
     ]
     let hosts: [(String, HTML?)] = [
       ("Own hosts", links(team.hosts, .hosts)), ("Shared hosts", links(reach.sharedHosts, .hosts)),
@@ -62,23 +62,22 @@ enum TeamPages {
     ]
     let own = context.over(team: team.name)
     let secrets = own.button("Secrets", .secrets, for: own.managerRole)
-    let heading = HTML.heading(
-      "\(HTML.link("Team", .teams)) \(team.name)", about: .excerpt(team.description, bytes: 4_000),
-      actions: [secrets] + team.editButtons(context.overCluster))
+    let heading = team.heading(
+      "Team", about: team.description, actions: [secrets], context.overCluster)
+    let filter = FilterText.term("team", team.name)
+    let jobs: SummarizeJobsResponse? = try await context.readIfServed(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(pageSize: 20, filter: filter, orderBy: "urgency"))
+    let table = try await JobsPage.table(jobs?.jobs ?? [], context)
+    let all = HTML.link("View all \((jobs?.total ?? 0).grouped)", Link.jobs.with("filter", filter))
     return Page(
       "Team \(team.name)", refresh: 5,
       [
         heading, failure(of: team.lastSync), .warnings(team.warnings), .facts(sync),
+        .section("Jobs", aside: table.isEmpty ? "" : all, table.html(ifEmpty: "No jobs yet.")),
         .section("Members", .facts(members)), .section("Owned by the team", .facts(owned)),
         .section("Hosts and workers", .facts(hosts)), .section(outsideTitle, .facts(outside)),
       ])
-  }
-
-  private static func names(_ all: [String], maximum: Int = 100, as html: (String) -> HTML) -> HTML
-  {
-    let shown = HTML(all.prefix(maximum).map(html), separator: ", ")
-    guard all.count > maximum else { return shown }
-    return "\(shown) and \((all.count - maximum).grouped) more"
   }
 
   private static func outcome(of sync: Team.Sync?) -> HTML {

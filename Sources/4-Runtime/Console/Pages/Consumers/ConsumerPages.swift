@@ -54,12 +54,11 @@ enum ConsumerPages {
 
   static func one(_ context: RequestContext) async throws -> Page {
     let consumer = try await Consumer.find(context)
-    let actions = [
-      consumer.pause == nil ? pauseButton(consumer, context) : "",
-      context.over(name: consumer.name).button("Seek…", consumer.link / "seek"),
+    let own = context.over(name: consumer.name)
+    let menu = [
+      own.button("Seek…", consumer.link / "seek"),
       consumer.lag > 0 && !consumer.lagging ? skipButton(consumer.name, context) : "",
-      context.over(name: consumer.name).button(
-        "Replay…", Link.replay.with("consumer", consumer.name)),
+      own.button("Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let statistics = HTML.facts([
       ("Lag", lag(consumer)),
@@ -68,16 +67,16 @@ enum ConsumerPages {
       ("In flight", .text(consumer.inFlight.grouped)),
       ("Acknowledged", .text(consumer.acknowledged.grouped)),
       ("Redelivered", .text(consumer.redeliveries.grouped)),
-      ("Coalesced", consumer.coalesced == 0 ? nil : .text(consumer.coalesced.grouped)),
+      ("Coalesced", .nonzero(consumer.coalesced)),
       ("Dead letters", .text(consumer.deadLetters.grouped)),
     ])
     return Page(
       "Consumer \(consumer.name)", refresh: context.input["filter"].isEmpty ? 2 : Page.slowRefresh,
       [
-        .heading(
-          "\(HTML.link("Consumer", .consumers)) \(consumer.name)",
-          about: .excerpt(consumer.description, bytes: 4_000),
-          actions: actions + consumer.editButtons(context)),
+        consumer.heading(
+          "Consumer", about: consumer.description,
+          actions: consumer.pause == nil ? [pauseButton(consumer, context)] : [], menu: menu,
+          isEditMain: false, context),
         lagWarning(consumer, context), standstill(consumer, context),
         .callout(
           .warning, losses(consumer),
@@ -96,7 +95,9 @@ enum ConsumerPages {
   }
 
   /// Returns the overview's section about these consumers.
-  static func attention(_ withAlerts: [Consumer], _ context: RequestContext) -> HTML {
+  static func attention(_ withAlerts: [Consumer], notes: [String: HTML], _ context: RequestContext)
+    -> HTML
+  {
     var table = Table(
       "troubled", ["Consumer", .init("Problem", .wide), .init("Lag", .number), .actions])
     for one in withAlerts.prefix(maxOnOverview) {
@@ -106,7 +107,8 @@ enum ConsumerPages {
         [
           .link(one.name, one.link),
           .line(
-            hasDead ? Badge.html(one.deadLetters.of("dead letter"), .warning) : nil, losses(one)),
+            hasDead ? Badge.html(one.deadLetters.of("dead letter"), .warning) : nil, losses(one),
+            notes["dead-letters/\(one.name)"]),
           lag(one), one.hasDeadLetterAlert ? remedies(one, "", context) : "",
         ])
     }
@@ -165,19 +167,17 @@ enum ConsumerPages {
 
   private static func remedies(
     _ consumer: Consumer, _ filter: String, extent: String = "", _ context: RequestContext
-  )
-    -> HTML
-  {
+  ) -> HTML {
     let verbs = [("Redeliver", "requeue"), ("Discard", "discard")]
     let buttons = verbs.dropFirst(consumer.deadLetters == 0 ? 1 : 0).map { label, path in
       context.over(name: consumer.name).button(
-        "\(label)\(extent)…", (consumer.link / path).with("filter", filter))
+        "\(label)\(extent)…", (consumer.link / path).with("filter", filter),
+        isMain: !extent.isEmpty && path == "requeue" && consumer.pause == nil)
     }
     return HTML(buttons, separator: " ")
   }
 
   private static func details(_ consumer: Consumer) -> HTML {
-    func limit(_ number: UInt32) -> HTML? { number == 0 ? nil : .text(number.grouped) }
     let backoff = consumer.backoff.orEmpty
     let first = HTML.duration(backoff.delay ?? .seconds(1))
     let waits = HTML.line(
@@ -189,20 +189,18 @@ enum ConsumerPages {
       consumer.coalesce ? "only the latest pending event for each key" : nil)
     let (done, delivered) = (consumer.acknowledgedOffset, consumer.deliveredOffset)
     let position: HTML =
-      """
-      acknowledged up to offset \(done)\(if: delivered > done, ", delivered up to \(delivered)")
-      """
+      "acknowledged up to offset \(done)\(if: delivered > done, ", delivered up to \(delivered)")"
     return .facts([
       ("Events", .selection(consumer.filter)), ("Ordering", order),
       ("Job", .link(consumer.job, .job(consumer.job))), ("Position", position),
       ("Oldest pending event expires", .time(consumer.cutTime)),
-      ("Max events in flight", limit(consumer.maxInFlight)),
-      ("Max delivery attempts", limit(consumer.maxDeliveries)),
+      ("Max events in flight", .nonzero(consumer.maxInFlight)),
+      ("Max delivery attempts", .nonzero(consumer.maxDeliveries)),
       (
         "Acknowledgement timeout",
         consumer.job.isEmpty ? .duration(consumer.acknowledgeTimeout) : nil
       ),
-      ("Retry delay", waits), ("Max re-entries", limit(consumer.reenter)),
+      ("Retry delay", waits), ("Max re-entries", .nonzero(consumer.reenter)),
       ("Lag alert threshold", .duration(consumer.laggingAfter)),
       ("Labels", .labels(consumer.labels)),
       ("Author", .person(consumer.author)),
@@ -214,7 +212,8 @@ enum ConsumerPages {
     if let pause = consumer.pause {
       let about = HTML.line(pause.untilTime.map { "until \(HTML.time($0))" }, .author(of: pause))
       return .callout(
-        .paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, context))
+        .paused, "\(badge(consumer)) \(about)",
+        actions: pauseButton(consumer, isMain: true, context))
     }
     guard !consumer.waiting.isEmpty else { return "" }
     return .callout(
@@ -223,9 +222,8 @@ enum ConsumerPages {
 
   private static func lagWarning(_ consumer: Consumer, _ context: RequestContext) -> HTML {
     guard consumer.lagging else { return "" }
-    let age = HTML.duration(consumer.oldestPendingTime.map { context.now - $0 })
     return .callout(
-      .warning, "\(badge(consumer)) The oldest pending event has been waiting for \(age).",
+      .warning, "\(Badge.html("LAGGING", .warning)) The oldest pending event has waited too long.",
       actions: skipButton(consumer.name, context))
   }
 
@@ -259,10 +257,12 @@ enum ConsumerPages {
     "\(consumer.lag.grouped)\(if: consumer.counting, "+")"
   }
 
-  private static func pauseButton(_ consumer: Consumer, _ context: RequestContext) -> HTML {
-    consumer.pause == nil
-      ? context.over(name: consumer.name).button("Pause…", consumer.link / "pause")
-      : context.over(name: consumer.name).formButton("Resume…", consumer.link / "resume")
+  private static func pauseButton(
+    _ consumer: Consumer, isMain: Bool = false, _ context: RequestContext
+  ) -> HTML {
+    let own = context.over(name: consumer.name)
+    guard consumer.pause != nil else { return own.button("Pause…", consumer.link / "pause") }
+    return own.formButton("Resume…", consumer.link / "resume", isMain: isMain)
   }
 }
 

@@ -108,13 +108,9 @@ struct EventGraph {
   private static func edges(of consumer: Consumer) -> [Edge] {
     guard !consumer.job.isEmpty else { return [] }
     let filter = consumer.filter.orEmpty
-    let condition = FilterText.all([
-      FilterText.term("source", filter.source), FilterText.term("key", filter.key),
-      filter.predicate,
-    ])
     return (filter.names.isEmpty ? ["**"] : filter.names).map {
       Edge(
-        from: Node(selecting: $0), to: Node(.job, consumer.job), condition: condition,
+        from: Node(selecting: $0), to: Node(.job, consumer.job), condition: filter.condition,
         consumer: consumer.name)
     }
   }

@@ -37,15 +37,16 @@ extension HTML {
     let filter = filter.orEmpty
     let all = Link.events.with("source", filter.source).with("key", filter.key)
       .with("filter", filter.predicate).with("system", filter.includeSystem ? "true" : "")
-    let shown = filter.names.prefix(5).map { link($0, all.with("name", $0)) }
-    let names = shown.isEmpty ? link("all events", all) : HTML(shown, separator: ", ")
-    let more = filter.names.count - shown.count
-    let condition = FilterText.all([
-      FilterText.term("source", filter.source), FilterText.term("key", filter.key),
-      filter.predicate,
-    ])
+    let names = list(filter.names, maximum: 5) { link($0, all.with("name", $0)) }
     return """
-      \(names)\(if: more > 0, " and \(more) more")\(if: filter.includeSystem, ", including system events")\(if: !condition.isEmpty, " where <code>\(excerpt(condition, bytes: 400))</code>")
+      \(names.isEmpty ? link("all events", all) : names)\(if: filter.includeSystem, ", including system events")\
+      \(if: !filter.condition.isEmpty, " where <code>\(excerpt(filter.condition, bytes: 400))</code>")
       """
+  }
+}
+
+extension EventFilter {
+  var condition: String {
+    FilterText.all([FilterText.term("source", source), FilterText.term("key", key), predicate])
   }
 }

@@ -36,9 +36,7 @@ enum EventTypePages {
   static func one(_ context: RequestContext) async throws -> Page {
     let type = try await EventType.find(context)
     func links(_ names: [String], _ target: (String) -> Link) -> HTML {
-      guard !names.isEmpty else { return .muted("none") }
-      let shown = HTML(names.prefix(200).map { .link($0, target($0)) }, separator: ", ")
-      return "\(shown)\(if: names.count > 200, " and \(names.count - 200) more")"
+      names.isEmpty ? .muted("none") : .list(names) { .link($0, target($0)) }
     }
     let emitters = links(type.emitters) { .module(String($0.prefix { $0 != "/" })) }
     let users = HTML.facts([
@@ -63,17 +61,17 @@ enum EventTypePages {
     ])
     let publish = context.over(name: type.name).button(
       "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
-    let actions =
-      (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(context)
+    let actions = type.system || type.name.contains("*") ? [] : [publish]
     let declare = context.overCluster.button(
-      "Set retention…", (.eventTypes / "-" / "new").with("name", type.name))
+      "Set retention…", (.eventTypes / "-" / "new").with("name", type.name), isMain: true)
     return Page(
       "Event type \(type.name)", refresh: 2,
       [
-        .heading(
-          "\(HTML.link("Event type", .eventTypes)) \(type.name)",
-          about: .excerpt(type.shownDescription, bytes: 4_000),
-          actions: type.isBuiltIn ? [declare] : actions),
+        type.isBuiltIn
+          ? .heading(
+            "\(HTML.link("Event type", .eventTypes)) \(type.name)",
+            about: .text(type.shownDescription), actions: [declare])
+          : type.heading("Event type", about: type.description, actions: actions, context),
         .warnings(type.warnings),
         .columns(.section("Publishers and subscribers", users), .section("Details", details)),
         .section(

@@ -28,7 +28,7 @@ enum ApprovalPages {
         [
           .job(execution.job), .execution(execution.id), execution.source,
           .time(execution.dueTime),
-          .time(execution.approval?.expireTime), buttons(execution, context),
+          .time(execution.approval?.expireTime), buttons(execution, isMain: false, context),
         ])
     }
     return .section(
@@ -37,12 +37,14 @@ enum ApprovalPages {
       table.html)
   }
 
-  static func buttons(_ execution: Execution, _ context: RequestContext) -> HTML {
+  static func buttons(_ execution: Execution, isMain: Bool = true, _ context: RequestContext)
+    -> HTML
+  {
     guard let approval = execution.approval else { return "" }
     let (link, own) = (Link.execution(execution.id), context.over(execution))
     let isOwn = approval.notSelf && approval.requesters.contains(context.identity.principal)
     let role: Access.Role = approval.role == .admin ? .admin : .approver
-    let approve = own.button("Approve…", link / "approve", for: role, isMain: true)
+    let approve = own.button("Approve…", link / "approve", for: role, isMain: isMain)
     let names = [context.identity.principal] + context.identity.bindings.map(\.principal)
     // A rule may omit the issuer of a group.
     let isNamed = approval.approvers.contains { named in

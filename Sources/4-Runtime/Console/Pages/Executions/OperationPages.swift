@@ -72,9 +72,9 @@ enum OperationPages {
             operation.kind == .backfill
               ? .link("View all", .executions(where: operation.runsFilter)) : nil
           ),
-          ("Unfinished", operation.liveRuns == 0 ? nil : .text(operation.liveRuns.grouped)),
-          ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
-          ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
+          ("Unfinished", .nonzero(operation.liveRuns)),
+          ("Skipped", .nonzero(operation.skipped)),
+          ("Failed", .nonzero(operation.failed)),
           (
             "Time remaining",
             isRunning && operation.kind != .backfill ? .duration(operation.estimate) : nil
@@ -92,7 +92,7 @@ enum OperationPages {
       backfill.failed > backfill.failedRuns.count(where: { $0.completedAs != "" })
     {
       let rerun = BulkAction.requeue.link.with("filter", backfill.runsFilter)
-      actions.append(context.button("Run failed runs again…", rerun))
+      actions.append(context.button("Run failed runs again…", rerun, isMain: true))
     }
     let path = backfill.subject.split(separator: "/").map(String.init)
     if let range = backfill.remainingRange, path.count == 2 {
@@ -100,7 +100,7 @@ enum OperationPages {
         .with("range.start_time", FormValues.text(of: range.startTime))
         .with("range.end_time", FormValues.text(of: range.endTime))
         .with("stop_on_failure", backfill.error?.reason == "RUNS_FAILED" ? "true" : "")
-      actions.append(context.button("Resume…", form))
+      actions.append(context.button("Resume…", form, isMain: actions.isEmpty))
     }
     return actions
   }

@@ -4,10 +4,7 @@ extension JobSummary {
   var link: Link { .job(name) }
 
   /// The events that the job listens for.
-  var eventList: HTML {
-    let rest: HTML = events.count > 3 ? " and \(events.count - 3) more" : ""
-    return HTML(events.prefix(3).map { .code($0) }, separator: ", ") + rest
-  }
+  var eventList: HTML { .list(events, maximum: 3, as: HTML.code) }
 
   /// A description of what starts the job.
   var triggers: HTML {

@@ -5,7 +5,7 @@ import Units
 enum JobsPage {
   private static let filterFields = [
     "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
-    "last_state", "create_time", "labels", "host", "event",
+    "last_state", "create_time", "labels", "host", "event", "team", "edition", "watched",
   ]
   private static let views = [
     ("", "All"), ("failing", "Failing"), ("overdue", "Overdue"), ("stuck", "Stuck"),
@@ -27,7 +27,9 @@ enum JobsPage {
         orderBy: order, module: context.module,
         words: search.isFilter ? "" : search.words.joined(separator: " "),
         only: only.uppercased(), compareDurations: true), context)
-    var table = try await table(list.jobs, isOfFailing: only == "failing", context)
+    let teams =
+      context.showsTeams || context.overCluster.may(.viewer) ? try await context.teamNames() : []
+    var table = try await table(list.jobs, teams: teams, isOfFailing: only == "failing", context)
     table.order = (order, context.here)
     let tabs = views.map { key, title -> (HTML, Link, Bool) in
       let count =
@@ -47,21 +49,30 @@ enum JobsPage {
             context.button("New flow…", .jobs / "-" / "new-flow"),
           ]),
         .tabs("Views", tabs),
-        listing.box(example: #"Search, or filter: queue = "backups""#),
+        listing.box(example: #"Search, or filter: queue = "backups""#, more: shortcuts(teams)),
         list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, context)),
         pager.html(shown: list.jobs.count, of: list.total),
       ])
   }
 
-  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ context: RequestContext)
-    async throws
-    -> Table
-  {
+  /// Returns a menu of the filters that users would not guess.
+  private static func shortcuts(_ teams: [String]) -> HTML {
+    let edition = Edition.newest.text
+    var filters = [("Watched jobs", "watched = true")]
+    filters += [("Jobs not on edition \(edition)", "edition != \(edition)")]
+    filters += teams.prefix(30).map { ("Team \($0)", FilterText.term("team", $0)) }
+    return .menu("Show", HTML(filters.map { .link($0, Link.jobs.with("filter", $1)) }))
+  }
+
+  /// - Parameter teams: the teams that the table may name.
+  static func table(
+    _ jobs: [JobSummary], teams: [String] = [], isOfFailing: Bool = false, _ context: RequestContext
+  ) async throws -> Table {
     var table = Table(
       "jobs", changes: .held,
       [
         Table.Column("Job", .wide).sorted(by: "name"),
-        Table.Column("Module", .minor).sorted(by: "module"),
+        Table.Column("Team", .named), Table.Column("Module", .minor).sorted(by: "module"),
         Table.Column("Trigger", .wide), Table.Column("Recent runs", .plain),
         Table.Column("Typical duration", .minor).sorted(
           by: "usual_duration", descendingFirst: true),
@@ -75,12 +86,13 @@ enum JobsPage {
       actions: TickedJobs.allCases.map { ($0.title + "…", .jobs / "-" / $0.rawValue) },
       kept: [Parameters.Pair(name: Form.backName, value: context.here.text)])
     for job in jobs {
-      let rights = job.rights(context)
+      let (rights, owner) = (job.rights(context), TeamName.owning(job.module))
+      let team = teams.contains(owner) ? owner : ""
       table.add(
         job.name,
         [
-          try await title(job, context), context.module.isEmpty ? .text(job.module) : "",
-          job.triggers,
+          try await title(job, context), .link(team, .teams / team),
+          context.module.isEmpty && job.module != team ? .text(job.module) : "", job.triggers,
           RunBars.html(job.runs), .duration(job.usualDuration),
           .time(isOfFailing ? job.failingSince : job.lastRunTime),
           .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),

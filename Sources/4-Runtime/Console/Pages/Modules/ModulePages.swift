@@ -75,16 +75,14 @@ enum ModulePages {
           isNewest ? context.button("Roll back…", back) : "",
         ])
     }
-    let actions =
-      isEnabled
-      ? [
-        context.button("Upload new version…", ModuleUpload.link),
-        context.button("Disable…", module.link / "disable"),
-      ]
-      : [context.button("Delete…", module.link / "delete", for: context.managerRole)]
+    let actions = [
+      context.button("Upload new version…", ModuleUpload.link, isMain: true),
+      context.button("Disable…", module.link / "disable"),
+    ]
+    let delete = context.button("Delete…", module.link / "delete", for: context.managerRole)
     let standstill = HTML.callout(
       .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
-      actions: context.formButton("Enable…", module.link / "enable")
+      actions: context.formButton("Enable…", module.link / "enable", isMain: true)
         + context.permanenceButton(module.disabled, form: module.link / "disable"))
     return Page(
       "Module \(module.name)", refresh: 5,
@@ -93,7 +91,8 @@ enum ModulePages {
           "\(module.name) \(HTML.muted(.excerpt(module.moduleVersion)))",
           about: .line(
             .excerpt(module.description, bytes: 4_000), "updated \(HTML.time(module.updateTime))"),
-          actions: actions), isEnabled ? "" : standstill,
+          actions: isEnabled ? actions : [], menu: isEnabled ? [] : [delete]),
+        isEnabled ? "" : standstill,
         .section(
           "Jobs",
           aside: .link(

@@ -8,11 +8,12 @@ enum IncidentForms {
   static func acknowledge(_ context: RequestContext) async throws -> Form {
     let (id, isUndo) = (context.input["incident"], context.input["undo"] == "true")
     let verb = isUndo ? "Resume reminders" : "Acknowledge"
-    let request = ListIncidentsRequest(job: id.hasPrefix("job/") ? String(id.dropFirst(4)) : "")
+    let job = id.hasPrefix("job/") ? String(id.dropFirst(4)) : ""
     let list: ListIncidentsResponse = try await context.read(
-      Methods.NoticeService.listIncidents, request)
-    let problem = list.incidents.first { $0.id == id && !$0.job.isEmpty }?.summary ?? ""
-    let seen = Field.hidden("_problem", FormValues.fingerprint(problem))
+      Methods.NoticeService.listIncidents, ListIncidentsRequest(pageSize: 1_000, job: job))
+    let incident = list.incidents.first { $0.id == id } ?? Incident()
+    let problem = incident.summary
+    let seen = Field.hidden("_problem", FormValues.fingerprint("\(problem) \(incident.jobs)"))
     // Only the first submission is checked, because a job's error may change all the time.
     let fields = isUndo ? [] : context.purpose == .view ? [note, seen] : [note]
     var form = Form(
@@ -21,6 +22,8 @@ enum IncidentForms {
       isUndo
       ? "The acknowledgement is withdrawn, and all recipients are reminded of the incident again."
       : "Reminders stop for all recipients. A new cause and the incident's end are still announced."
+    let jobs = IncidentPages.affectedJobs(of: incident)
+    form.preview = .facts([("Problem", .line(IncidentPages.summary(of: incident), jobs))])
     form.command = CLICommand("incident acknowledge", id).option("note", form["note"])
       .flag("undo", if: isUndo)
     return form.submits(verb, done: isUndo ? "Reminders resumed." : "Incident acknowledged.") {

@@ -68,11 +68,15 @@ enum IncidentPages {
     // A host's page omits the incidents of jobs that merely failed there.
     for incident in open?.incidents ?? [] where host.isEmpty || incident.job.isEmpty {
       let rights = try await context.over(incident)
+      let isStateShown =
+        incident.silenceEndTime == nil ? incident.acknowledgeTime != nil : silences?.silences != []
       all += .callout(
         .warning,
         .line(
-          "\(HTML.link("Incident", .incidents)) \(HTML.code(incident.id))", state(of: incident),
-          incident.job.isEmpty ? summary(of: incident) : nil, acknowledgement(of: incident)),
+          "\(HTML.link("Incident", .incidents)) \(HTML.code(incident.id))",
+          isStateShown ? nil : state(of: incident),
+          incident.job.isEmpty && host.isEmpty ? summary(of: incident) : nil,
+          affectedJobs(of: incident), acknowledgement(of: incident)),
         actions: acknowledgeButton(incident, rights))
     }
     return all
@@ -83,7 +87,7 @@ enum IncidentPages {
   static func findings(_ context: RequestContext) async throws -> HTML {
     let list: ListIncidentsResponse? = try await context.readIfServed(
       Methods.NoticeService.listIncidents, ListIncidentsRequest(pageSize: Listing.pageSize))
-    let omitted = ["", "member", "hosts", "notices", "consumers", "tokens", "authors"]
+    let omitted = ["", "member", "dead-letters"] + ClusterAlerts.kinds.map(\.check)
     let found = (list?.incidents ?? []).filter { !omitted.contains($0.check) }
     let shown: HTML = found.isEmpty ? "" : try await table(found, context).html
     guard list?.nextPageToken.isEmpty == false else { return shown }
@@ -135,7 +139,7 @@ enum IncidentPages {
     return page.map { .link("View and resolve", $0) } ?? .advice(incident.nextStep)
   }
 
-  private static func summary(of incident: Incident) -> HTML {
+  static func summary(of incident: Incident) -> HTML {
     let text =
       incident.check == "notices" ? DisplayName.problem(incident.summary) : incident.summary
     return .excerpt(DisplayName.error(text), bytes: 400)
@@ -156,13 +160,13 @@ enum IncidentPages {
       ? Badge.html("Open", .warning) : Badge.html("Acknowledged", .quiet)
   }
 
-  private static func acknowledgement(of incident: Incident) -> HTML {
+  static func acknowledgement(of incident: Incident) -> HTML {
     guard let time = incident.acknowledgeTime else { return "" }
     let record = Pause(note: incident.note, author: incident.acknowledgedBy, startTime: time)
     return "Acknowledged \(HTML.author(of: record))"
   }
 
-  private static func author(of silence: Silence) -> HTML {
+  static func author(of silence: Silence) -> HTML {
     var pause = Pause(note: silence.note, author: silence.creator, startTime: silence.createTime)
     pause.untilTime = silence.untilTime
     return .author(of: pause)

@@ -4,6 +4,7 @@ extension NoticeChannel: EditableResource {
   static let noun = "notification channel"
   static let displayNoun = "notification channel"
   static let home = Link.noticeChannels
+  static let editorRole = Access.Role.admin
   static let nameHint = "Jobs use this name in their list of recipients."
 
   var labels: [Label] { [] }

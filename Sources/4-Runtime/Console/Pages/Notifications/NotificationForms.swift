@@ -74,8 +74,9 @@ enum NotificationForms {
 
   static func settings(_ context: RequestContext) async throws -> Form {
     let (stored, rows) = (try await storedSettings(context), settingsRows)
+    let noKey = try await SecretPages.missingKey(for: "a password", context)
     let password = Field(
-      "value", "SMTP password", .secret, hint: "Leave empty to keep the current password.")
+      "value", "SMTP password", .secret, hint: noKey ?? "Leave empty to keep the current password.")
     let fields = rows.flatMap { [$0.field(stored)] + ($0.path == "smtp_user" ? [password] : []) }
     var form = Form("Notification settings", fields, context, back: .notifications)
     form.about =

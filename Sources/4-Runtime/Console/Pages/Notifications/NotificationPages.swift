@@ -49,7 +49,7 @@ enum NotificationPages {
           .excerpt(one.scopeText), .muted(.excerpt(one.description)),
         ])
     }
-    let new = button("New channel…", .noticeChannels / "-" / "new", context)
+    let new = button("New channel…", .noticeChannels / "-" / "new", isMain: true, context)
     return Page(
       "Notification channels", refresh: 2,
       [
@@ -79,18 +79,14 @@ enum NotificationPages {
       ),
       ("Updated", .time(channel.updateTime)),
     ])
-    let buttons = [
-      button(
-        "Send test…", (.notifications / "-" / "test").with("recipient", channel.name), context),
-      context.notificationSettingsButton, button("Edit…", channel.link / "edit", context),
-      button("Delete…", channel.link / "delete", context),
-    ]
+    let test = (Link.notifications / "-" / "test").with("recipient", channel.name)
     return Page(
       "Notification channel \(channel.name)", refresh: 2,
       [
-        .heading(
-          "\(HTML.link("Notification channel", .noticeChannels)) \(channel.name)",
-          about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
+        channel.heading(
+          "Notification channel", about: channel.description,
+          actions: [button("Send test…", test, context)],
+          menu: [context.notificationSettingsButton], context.overCluster),
         obstacles(recent.notices, context), .section("Details", details),
         .section("Recent notifications", recent.notices.isEmpty ? "" : table(recent.notices).html),
       ])
@@ -122,7 +118,7 @@ enum NotificationPages {
     else { return "" }
     return .callout(
       .warning, "No mail server is configured, so emails cannot be sent.",
-      actions: button("Set up email…", .noticeSettings, context))
+      actions: button("Set up email…", .noticeSettings, isMain: true, context))
   }
 
   private static func table(_ notifications: [JobNotice]) -> Table {
@@ -174,17 +170,14 @@ enum NotificationPages {
       held.map { notification in
         var discard = (.notifications / "-" / "discard").with("recipient", notification.recipient)
         if notification.state == .rejected { discard = discard.with("rejected", "true") }
-        let buttons = [
-          context.notificationSettingsButton,
-          button("Retry…", .notifications / "-" / "retry", context),
-          button("Discard…", discard, context),
-        ]
+        let retry = button("Retry…", .notifications / "-" / "retry", context)
+        let menu = HTML.menu("More", button("Discard…", discard, context))
         return HTML.callout(
           .warning,
           """
           Not delivered to \(notification.recipient): \
           \(DisplayName.problem(notification.lastError)).\(if: notification.nextTryTime != nil, " Next attempt: \(HTML.time(notification.nextTryTime))")
-          """, actions: HTML(buttons, separator: " "))
+          """, actions: context.notificationSettingsButton + retry + menu)
       })
   }
 
@@ -207,8 +200,10 @@ enum NotificationPages {
     ]
   }
 
-  private static func button(_ label: String, _ target: Link, _ context: RequestContext) -> HTML {
-    context.overCluster.button(label, target, for: .admin)
+  private static func button(
+    _ label: String, _ target: Link, isMain: Bool = false, _ context: RequestContext
+  ) -> HTML {
+    context.overCluster.button(label, target, for: .admin, isMain: isMain)
   }
 }
 

@@ -6,8 +6,8 @@ enum HostMaintenancePages {
   static func buttons(_ host: Host, _ context: RequestContext) -> HTML {
     let (link, context) = (Link.host(host.name), context.overCluster)
     guard host.maintenance != nil else { return context.button("Drain host…", link / "drain") }
-    return context.button("Change end…", link / "drain")
-      + context.formButton("Resume host…", link / "resume")
+    return context.formButton("Resume host…", link / "resume", isMain: true)
+      + context.button("Change end…", link / "drain")
   }
 
   static func badge(_ host: Host) -> HTML {

@@ -12,9 +12,8 @@ enum HostPages {
   private static let maxAbsentShown: UInt32 = 20
 
   static func tabs(_ current: Link) -> HTML {
-    .tabs(
-      "Workers and hosts",
-      [("Workers", .workers, current == .workers), ("Hosts", .hosts, current == .hosts)])
+    let all: [(HTML, Link)] = [("Workers", .workers), ("Hosts", .hosts)]
+    return .tabs("Workers and hosts", all.map { ($0, $1, $1 == current) })
   }
 
   static func list(_ context: RequestContext) async throws -> Page {
@@ -29,9 +28,9 @@ enum HostPages {
         .heading(
           "Hosts", about: .text(counts.joined(separator: ", ")),
           actions: [
-            OneOffForm.button(context),
-            JoinForm.button(context),
+            JoinForm.button(isMain: true, context),
             context.overCluster.button("Add SSH host…", HostForm.link, for: .admin),
+            OneOffForm.button(context),
           ]
         ), tabs(.hosts),
         listing.box(example: "Search by name, or filter: state = ONLINE"),
@@ -72,21 +71,22 @@ enum HostPages {
     let ended = try await context.executions(term, "state != RUNNING", maximum: 20)
     let facts = HTML.facts([
       ("Teams", HostTeams.html(host.owners, context)),
-      ("Jobs that target this host", HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")),
-      ("Recent workers", workers.workers.isEmpty ? names(host.workers) : nil),
+      ("Jobs that target this host", HTML.list(host.jobs, as: HTML.job)),
+      (
+        "Recent workers",
+        workers.workers.isEmpty ? .list(host.workers, maximum: 3) { .excerpt($0) } : nil
+      ),
       ("Labels", .labels(host.labels)), ("Version", .excerpt(host.softwareVersion)),
       ("Last boot", .time(host.bootTime)), ("First seen", .time(host.createTime)),
       ("Launcher", host.connection.map { HTML.line(.text($0.launcher), .labels($0.options)) }),
       ("Allowed users", host.connection.map { .text($0.users.joined(separator: ", ")) }),
       ("Recorded host key", .code(host.connectionTest?.hostKey ?? "")),
-      (
-        "Shares its maintenance with",
-        HTML(host.aliases.map { .link($0, .host($0)) }, separator: ", ")
-      ),
+      ("Shares its maintenance with", .list(host.aliases) { .link($0, .host($0)) }),
       ("Will be removed", .time(host.expireTime)),
     ])
     let workerTable = try await WorkerPages.table(
       workers.workers, hosts: [host], showsFeatures: true, context)
+    let all = HTML.link("View all", .executions(where: term, "state = RUNNING"))
     let assign = try await HostTeams.button(host, context)
     let history = ExecutionsPage.table(ended.executions, within: term, context)
     let nothing: HTML =
@@ -98,10 +98,9 @@ enum HostPages {
         .heading(
           "\(HTML.link("Host", .hosts)) \(HTML.excerpt(host.name))",
           actions: [
-            HostMaintenancePages.buttons(host, context), HostForm.editButton(host, context), assign,
+            HostMaintenancePages.buttons(host, context),
             IncidentPages.silenceButton(host: host.name, context.overCluster),
-            forgetButton(host, context),
-          ]),
+          ], menu: [HostForm.editButton(host, context), assign, forgetButton(host, context)]),
         "<p>\(HTML.line(state(of: host) + HostMaintenancePages.badge(host), reason(of: host)))</p>",
         try await IncidentPages.callouts(host: host.name, context), facts,
         .section(
@@ -110,7 +109,7 @@ enum HostPages {
           try await HostMaintenancePages.preview(for: nil, context)),
         .section("Workers", workers.workers.isEmpty ? "" : workerTable.html(ifEmpty: "")),
         .section(
-          "Running executions", aside: more(running, .executions(where: term, "state = RUNNING")),
+          "Running executions", aside: running.nextPageToken.isEmpty ? "" : all,
           runningTable(running.executions, context)),
         .section(
           "Recent executions", aside: .link("View all", .executions(where: term)),
@@ -130,11 +129,7 @@ enum HostPages {
       executions are kept, and it reappears if one of its workers reconnects.
       """
     if !host.jobs.isEmpty {
-      form.about +=
-        """
-         These jobs still target it: \
-        \(HTML(host.jobs.map { .link($0, .job($0)) }, separator: ", ")).
-        """
+      form.about += " These jobs still target it: \(HTML.list(host.jobs, as: HTML.job))."
     }
     form.command = CLICommand("host forget", host.name)
     return form.submits("Remove") { _ in
@@ -157,6 +152,7 @@ enum HostPages {
         .actions,
       ])
     for host in hosts {
+      let remove = forgetButton(host, context)
       let load: HTML = "\(host.running) of \(host.capacity) slots busy"
       table.add(
         host.name,
@@ -164,11 +160,18 @@ enum HostPages {
           .link(markup: .excerpt(host.name), .host(host.name)),
           state(of: host) + HostMaintenancePages.badge(host),
           host.state == .online ? load : reason(of: host), HostTeams.html(host.owners, context),
-          names(host.workers),
-          forgetButton(host, context),
+          .list(host.workers, maximum: 3) { .excerpt($0) },
+          host.state == .away && host.maintenance == nil
+            ? absenceActions(host.name, remove: remove, context) : .menu("More", remove),
         ])
     }
     return table
+  }
+
+  /// Returns the buttons for an absent host. Most hosts return, so removing one is the last choice.
+  static func absenceActions(_ host: String, remove: HTML, _ context: RequestContext) -> HTML {
+    IncidentPages.silenceButton(host: host, context.overCluster)
+      + .menu("More", context.overCluster.formButton("Drain host…", .host(host) / "drain") + remove)
   }
 
   private static func runningTable(_ executions: [Execution], _ context: RequestContext) -> HTML {
@@ -186,10 +189,6 @@ enum HostPages {
     return table.html(ifEmpty: "")
   }
 
-  private static func more(_ list: ListExecutionsResponse, _ all: Link) -> HTML {
-    list.nextPageToken.isEmpty ? "" : .link("View all", all)
-  }
-
   private static func forgetButton(_ host: Host, _ context: RequestContext) -> HTML {
     let (isAdded, hasWorker) = (host.definition != nil, host.connection == nil)
     guard host.state == .away || isAdded, host.running == 0 || isAdded && hasWorker else {
@@ -197,11 +196,6 @@ enum HostPages {
     }
     return context.overCluster.button(
       "Remove…", Link.host(host.name) / "forget", for: isAdded ? .admin : .operator)
-  }
-
-  private static func names(_ workers: [String]) -> HTML {
-    HTML(workers.prefix(3).map { .excerpt($0) }, separator: ", ")
-      + (workers.count > 3 ? " and \((workers.count - 3).grouped) more" : "")
   }
 
   private static func state(of host: Host) -> HTML {

@@ -9,8 +9,8 @@ extension ClusterStatus {
 
 /// The form that creates the command with which a host joins as a worker.
 enum JoinForm {
-  static func button(_ context: RequestContext) -> HTML {
-    context.overCluster.button("Add host…", .hosts / "-" / "join", for: .admin)
+  static func button(isMain: Bool = false, _ context: RequestContext) -> HTML {
+    context.overCluster.button("Add host…", .hosts / "-" / "join", for: .admin, isMain: isMain)
   }
 
   static func make(_ context: RequestContext) async throws -> Form {

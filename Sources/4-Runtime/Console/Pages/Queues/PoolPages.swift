@@ -42,14 +42,12 @@ enum PoolPages {
       ("Waiting", .text(pool.waiting.grouped)), ("Labels", .labels(pool.labels)),
     ])
     let held = try await HoldPages.callout(.pool, pool.name, context)
+    let team = context.over(team: TeamName.owning(pool.name))
     let holders = HTML(pool.holders.map { .execution($0) }, separator: ", ")
     return Page(
       "Pool \(pool.name)",
       [
-        .heading(
-          "\(HTML.link("Pool", .pools)) \(pool.name)",
-          about: .excerpt(pool.description, bytes: 4_000),
-          actions: pool.editButtons(context.over(team: TeamName.owning(pool.name)))),
+        pool.heading("Pool", about: pool.description, team),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Executions using this pool", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
       ])

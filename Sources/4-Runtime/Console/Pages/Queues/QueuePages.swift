@@ -74,10 +74,15 @@ enum QueuePages {
     .executions
     let front = ExecutionsPage.table(oldest, within: scope, changes: .shown, context)
     let actions = [
-      queue.pause == nil ? pauseButton(queue, context) : "", own.button("Edit…", link / "edit"),
-      own.button("Change priority…", link / "reprioritize"),
-      own.button("Purge…", link / "purge"),
+      own.button("Edit…", link / "edit", isMain: queue.pause == nil),
+      queue.pause == nil ? pauseButton(queue, context) : "",
     ]
+    let menu = [
+      own.button("Change priority…", link / "reprioritize"), own.button("Purge…", link / "purge"),
+    ]
+    let resume =
+      own.formButton("Resume…", link / "resume", isMain: true)
+      + own.permanenceButton(queue.pause, form: link / "pause")
     let held = try await HoldPages.callout(.queue, queue.name, context)
     let statistics = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
@@ -88,41 +93,25 @@ enum QueuePages {
       "Queue \(queue.name)",
       [
         .heading(
-          "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions),
-        .callout(.paused, paused(queue), actions: pauseButton(queue, context)),
+          "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions,
+          menu: menu),
+        .callout(.paused, paused(queue), actions: resume),
         held, #"<div class="figures">\#(statistics)</div>"#,
         .section("Limits", limits(queue)),
         .section("Waiting reasons", depths.isEmpty ? "" : depths.html),
-        .section(
-          "Longest waiting",
-          aside: front.isEmpty
-            ? ""
-            : .link(
-              "View all \((queue.pending + queue.delayed + queue.blocked).grouped)",
-              .executions(where: scope, FilterText.waiting)),
-          front.html(ifEmpty: "No executions are waiting.")),
+        .section("Longest waiting", front.html(ifEmpty: "No executions are waiting.")),
       ])
   }
 
   private static func limits(_ queue: Queue) -> HTML {
-    let facts: [(String, HTML?)] = [
+    .facts([
       ("Blackout windows", CalendarPages.windows(queue.windows)),
       ("Next blackout", CalendarPages.closure(of: queue)),
       ("Rate", queue.rate.map { .text($0.summary) }),
-      (
-        "Max running per key",
-        queue.concurrencyPerKey == 0 ? nil : "\(queue.concurrencyPerKey.grouped)"
-      ),
-      (
-        "Max waiting per key",
-        queue.depthLimitPerKey == 0 ? nil : "\(queue.depthLimitPerKey.grouped)"
-      ),
-      (
-        "Weights",
-        queue.weights.isEmpty ? nil : .labels(queue.weights.map { Label($0.key, "\($0.weight)") })
-      ),
-    ]
-    return facts.contains { $0.1 != nil } ? .facts(facts) : ""
+      ("Max running per key", .nonzero(queue.concurrencyPerKey)),
+      ("Max waiting per key", .nonzero(queue.depthLimitPerKey)),
+      ("Weights", .labels(queue.weights.map { Label($0.key, "\($0.weight)") })),
+    ])
   }
 
   private static func running(_ queue: Queue) -> HTML {
@@ -147,8 +136,6 @@ enum QueuePages {
   private static func pauseButton(_ queue: Queue, _ context: RequestContext) -> HTML {
     let (link, context) = (Link.queue(queue.name), context.over(queue: queue.name))
     return queue.pause == nil
-      ? context.button("Pause…", link / "pause")
-      : context.formButton("Resume…", link / "resume")
-        + context.permanenceButton(queue.pause, form: link / "pause")
+      ? context.button("Pause…", link / "pause") : context.formButton("Resume…", link / "resume")
   }
 }

@@ -29,7 +29,8 @@ enum WorkerPages {
       "Workers",
       [
         .heading(
-          "Workers", about: table.isEmpty ? "" : .text(summary), actions: [JoinForm.button(context)]
+          "Workers", about: table.isEmpty ? "" : .text(summary),
+          actions: [JoinForm.button(isMain: true, context)]
         ),
         HostPages.tabs(.workers),
         listing.box(example: "Search by name, or filter: draining = true"),

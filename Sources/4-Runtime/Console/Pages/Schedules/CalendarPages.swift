@@ -63,10 +63,7 @@ enum CalendarPages {
     return Page(
       "Calendar \(calendar.name)",
       [
-        .heading(
-          "\(HTML.link("Calendar", .calendars)) \(calendar.name)",
-          about: .excerpt(calendar.description, bytes: 4_000),
-          actions: calendar.editButtons(context.overCluster)),
+        calendar.heading("Calendar", about: calendar.description, context.overCluster),
         .columns(
           .section("Days", days.html(ifEmpty: "This calendar has no days.")),
           .section("Definition", facts)),

@@ -31,25 +31,21 @@ enum SchedulePage {
     for item in coming {
       ahead.add(
         item.dueTime?.stamp ?? "",
-        [
-          time(item.due), item.badge, .text(item.note),
-          item.skipButton(context),
-        ])
+        [time(item.due), item.badge, .text(item.note), item.skipButton(context)])
     }
     var behind = Table("past", ["Time", "State", .init("Details", .wide), .actions])
     for decision in past {
-      behind.add(
-        decision.key,
-        [
-          time(decision.time), decision.badge, decision.story,
-          job?.watched == true ? "" : decision.action,
-        ])
+      let action = job?.watched == true ? "" : decision.action
+      behind.add(decision.key, [time(decision.time), decision.badge, decision.story, action])
     }
+    let (isActive, isWatched) = (schedule.pause == nil, job?.watched == true)
     let actions = [
-      job?.watched == true ? "" : context.button("Run now…", schedule.link / "trigger"),
-      schedule.pause == nil ? SchedulesPage.pauseButton(schedule, context) : "",
-      context.button("Edit…", schedule.link / "edit"),
-      job?.watched == true ? "" : context.button("Backfill…", schedule.link / "backfill"),
+      context.button("Edit…", schedule.link / "edit", isMain: isActive),
+      isWatched ? "" : context.button("Run now…", schedule.link / "trigger"),
+      isActive ? SchedulesPage.pauseButton(schedule, context) : "",
+    ]
+    let menu = [
+      isWatched ? "" : context.button("Backfill…", schedule.link / "backfill"),
       context.button("Delete…", schedule.link / "delete"),
     ]
     let runs = Link.executions(
@@ -61,36 +57,25 @@ enum SchedulePage {
           "\(HTML.link(schedule.job, .job(schedule.job)))/\(schedule.name)",
           about: .line(
             preview.map { .text(schedule.words(in: $0)) } ?? schedule.when,
+            isWatched ? Badge.html(state: "WATCHED") : nil,
             .excerpt(schedule.description, bytes: 1_000)
           ),
-          actions: actions),
+          actions: actions, menu: menu),
         .callout(
           .paused, schedule.standstill,
-          actions: schedule.pause == nil
+          actions: isActive
             ? ""
-            : SchedulesPage.pauseButton(schedule, context)
+            : context.post("Resume", schedule.link / "resume", isMain: true)
               + context.permanenceButton(schedule.pause, form: schedule.link / "pause")),
-        .warnings(schedule.warnings), strip(past, coming),
-        .section(
-          "History", aside: .link("View all executions", runs),
-          behind.html(ifEmpty: "No runs yet.")),
+        .warnings(schedule.warnings),
         .columns(
-          .section("Upcoming runs", ahead.html(ifEmpty: "No upcoming runs.")),
-          .section("Definition", definition(schedule))),
+          .section(
+            "History", aside: .link("View all executions", runs),
+            behind.html(ifEmpty: "No runs yet.")),
+          .section("Upcoming runs", ahead.html(ifEmpty: "No upcoming runs."))),
+        .section("Definition", definition(schedule)),
         .fold("Payload", Payload(payload).html()),
       ])
-  }
-
-  private static func strip(_ past: [Decision], _ coming: [ForecastResponse.Item])
-    -> HTML
-  {
-    let before = past.prefix(3).reversed().map {
-      "<li>\(HTML.time($0.time))\($0.badge)</li>" as HTML
-    }
-    let after = coming.prefix(3).map {
-      "<li>\(HTML.time($0.dueTime))\($0.badge)</li>" as HTML
-    }
-    return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
   }
 
   static func coming(_ schedule: Schedule, maximum: UInt32, _ context: RequestContext) async throws
@@ -204,7 +189,7 @@ enum SchedulePage {
       ("Calendars", CalendarPages.links(schedule.calendars)),
       ("Excluded times", CalendarPages.windows(schedule.exclusions)),
       ("Queue", schedule.queue.isEmpty ? nil : .link(schedule.queue, .queue(schedule.queue))),
-      ("Priority", schedule.priority == 0 ? nil : .text(schedule.priority.grouped)),
+      ("Priority", .nonzero(schedule.priority)),
       ("If a run fails", schedule.pauseOnFailure ? .text("Pause the schedule") : nil),
       ("If the previous run is active", .text(ScheduleFields.label(of: schedule.overlap))),
       (
@@ -219,12 +204,9 @@ enum SchedulePage {
         "Totals",
         "\(schedule.runs.of("run")), \(schedule.skips.grouped) skipped, \(schedule.missed.grouped) missed"
       ),
-      (
-        "Queued", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("run"))
-      ),
+      ("Queued", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("run"))),
       ("Max number of runs", schedule.maxRuns == 0 ? nil : .text(schedule.maxRuns.of("run"))),
-      ("Start time", .time(schedule.startTime)),
-      ("End time", .time(schedule.endTime)),
+      ("Start time", .time(schedule.startTime)), ("End time", .time(schedule.endTime)),
       ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
       ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
       ("Authors", HTML(schedule.authors.map { HTML.person($0) }, separator: ", ")),

@@ -123,7 +123,7 @@ enum SchedulesPage {
   static func heading(_ context: RequestContext) -> HTML {
     let isForecast = context.here.segments == Link.forecast.segments
     let new = context.button("New schedule…", .schedules / "-" / "new", isMain: true)
-    return .heading("Schedules", actions: [FreezePages.button(context), new])
+    return .heading("Schedules", actions: [new, FreezePages.button(context)])
       + tabs(isForecast ? .forecast : .schedules)
   }
 
@@ -155,6 +155,7 @@ enum SchedulesPage {
       let remarks = HTML.line(
         schedule.when, schedule.standstill,
         job?.failingSince == nil ? nil : Badge.html("FAILING", .failed),
+        job?.watched == true ? Badge.html(state: "WATCHED") : nil,
         job?.disabled == true ? Badge.html("Job disabled", .paused) : nil,
         skips == 0 ? nil : "will skip \(skips.of("run"))",
         HTML(schedule.warnings.map { .excerpt(DisplayName.message($0)) }),
