@@ -198,6 +198,8 @@ add(
     module("Archives", ["CArchive", "Units"]),
     // In this layer, so that the replicated state cannot depend on the version of libyaml.
     module("YAML", ["CYaml", "Messages", "Units"]),
+    // Reads, compares and writes job files, for `clusterctl` and the console.
+    module("JobFiles", ["APISchema", "JSONSchema", "Messages", "Units", "YAML"]),
     module("Sealing", ["Files", "Certificates", "Units"] + signing),
     module("Notifications", ["Files", "CCurl", "Curl", "Messages", "Units"] + signing),
     module(
@@ -247,7 +249,7 @@ add(
       "Console",
       [
         "Gateway", "APISchema", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages",
-        "Files", "SystemClock", "Units", "YAML",
+        "Files", "JobFiles", "SystemClock", "Units", "YAML",
       ]
         + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
@@ -270,7 +272,8 @@ add(
       "Control",
       [
         "APISchema", "CLinux", "Certificates", "Client", "Files", "Functions", "GRPC", "JSONSchema",
-        "Masking", "Messages", "Sandbox", "Sealing", "SystemClock", "Units", "Worker", "YAML",
+        "JobFiles", "Masking", "Messages", "Sandbox", "Sealing", "SystemClock", "Units", "Worker",
+        "YAML",
         arguments,
       ] + nio),
     // The root command, the help, and the commands that need the state machine. They are separate, so

@@ -19,7 +19,7 @@ watched_paths=(
   'py-library: 'docs/guides/python-{jobs,workers}.md
   'node: '{proto/node,docs/guides/node.md,Tests/InteropTests/library/test_node.py}
   'django: '{proto/python,docs/guides/django.md,Tests/InteropTests/django-tasks}
-  'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/YAML,Sources/5-Programs/Control/JobFiles}
+  'rest: '{Sources/4-Runtime/Gateway,Sources/2-Core/APISchema,Sources/3-IO/{YAML,JobFiles},Sources/5-Programs/Control/JobFiles}
   'rest: '{cluster/examples/git-sync,Tests/InteropTests/rest}
   'handlers: '{Sources/3-IO/{Functions,Sandbox},Sources/4-Runtime/Worker,Sources/0-System/CLinux}
   'handlers: '{Tests/InteropTests/handlers,cluster/examples/{nightly-etl,rolling-restart}}

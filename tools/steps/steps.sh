@@ -256,6 +256,7 @@ step_console() {
   local cases=(test_jobs test_access test_cluster test_proxy test_events test_notices)
   cases+=(test_runner test_single_sign_on test_parameter_forms test_manual test_first_hour)
   cases+=(test_repair test_commands test_team_pages test_pages.Routes test_pages.Pages.test_without_scripts)
+  cases+=(test_editors)
   # These come last, because their estate keeps running jobs until the suite ends.
   cases+=(test_overview test_budget)
   [ "$full" = no ] || cases=()

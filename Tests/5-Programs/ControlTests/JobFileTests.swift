@@ -58,7 +58,7 @@ import Units
     #expect(plan.changes.map(\.action) == [.unchanged, .unchanged, .unchanged])
     #expect(plan.job.config == job.config)
 
-    let yaml = try JobExport.yaml(of: [stored.spec(of: job)])
+    let yaml = try JobSpec.yaml(of: [stored.spec(of: job)])
     let again = try FileObject.documents(file: "j.yaml", text: yaml).flatMap(JobFile.jobs)
     #expect(again.map(\.job) == [expected] && again.first?.schedules.map(\.schedule) == schedules)
   }

@@ -114,7 +114,7 @@ import YAML
   @Test func everySpellingOfEveryFieldOfASchedule() throws {
     for field in FieldTable.schedule.leaves {
       let key = try #require(field.manifest?.key)
-      let base = ScheduleOptions.timings.contains(field.path) ? [:] : ["cron": #""@daily""#]
+      let base = Timing.fields.contains(field.path) ? [:] : ["cron": #""@daily""#]
       var specs: Set<JobSpec> = []
       for spelling in Self.spellings(of: field) {
         let value = spelling == "every" ? #""7w""# : Self.sample(field.path, key)

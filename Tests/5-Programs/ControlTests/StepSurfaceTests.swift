@@ -41,7 +41,7 @@ import Units
   }
 
   @Test func exportKeepsEveryField() throws {
-    let yaml = try JobExport.yaml(of: [StoredJobs().spec(of: job)])
+    let yaml = try JobSpec.yaml(of: [StoredJobs().spec(of: job)])
     let again = try FileObject.documents(file: "j.yaml", text: yaml).flatMap(JobFile.jobs)
     #expect(again.first?.job.steps == job.steps)
   }

@@ -219,7 +219,11 @@ class ConsoleTest(unittest.TestCase):
             self.field(label).fill(value)
 
     def unfold(self, title):
-        self.main.locator("summary", has_text=title).click()
+        summary = self.main.locator("summary", has_text=title)
+        outer = summary.locator("xpath=../parent::details[not(@open)]/summary")
+        if outer.count():
+            outer.click()
+        summary.click()
 
     def row(self, text, table=""):
         return self.main.locator(f"{table} tbody tr").filter(has_text=text)

@@ -39,8 +39,9 @@ class Flows(ConsoleTest):
     def fill_step(self, number, **values):
         for part, value in values.items():
             control = self.card(number).locator(f"[name$='].{part}']")
-            if not control.is_visible():
-                control.locator("xpath=ancestor::details[1]/summary").click()
+            folded = control.locator("xpath=ancestor::details[not(@open)]/summary")
+            while folded.count():
+                folded.first.click()
             if part in ("runs", "when"):
                 control.select_option(label=value)
             elif isinstance(value, bool):
@@ -207,6 +208,8 @@ class Flows(ConsoleTest):
         self.page = self.profile(java_script_enabled=False).new_page()
         self.page.goto(self.site.url + "/jobs/long/edit")
         expect(self.control("Add step")).to_have_count(0)
+        for index in 0, 2:
+            self.main.locator(f"#step-{index}-title").click()
         self.main.locator("#step-0-name").fill("first")
         self.main.locator("[value='remove 2']").click()
         expect(self.main.locator("#step-1-needs")).to_have_value("first")
@@ -228,6 +231,7 @@ class Flows(ConsoleTest):
         retry = {"retries": 0}
         self.site.post("/jobs", name="restart", handler="patch", queue="web", retry=retry)
         self.open("/jobs/-/new-flow")
+        self.unfold("Multiple hosts")
         self.fill({"Name": "roll", "How many hosts": "all", "Canary hosts": "1"})
         self.fill({"Percent of hosts in a wave": "100"})
         self.field("Hosts").fill("role = web")

@@ -46,7 +46,7 @@ async function save(form) {
   for (const control of [...form.elements].filter(isSecret)) {
     // Without its fingerprint, a field returns to its stored value.
     for (const prefix of ["", "_was."]) body.delete(prefix + control.name);
-    const group = control.closest("[role=group]")?.ariaLabel;
+    const group = control.closest(".step-card, [role=group]")?.ariaLabel;
     omitted.push(`“${control.labels[0].textContent}”${group ? ` in ${group}` : ""}`);
   }
   const iv = random(12);
@@ -63,6 +63,7 @@ export async function keepDraft(form, render) {
     document.addEventListener(type, ({ target }) => form.contains(target) && save(form));
   }
   form.addEventListener("submit", forget);
+  form.addEventListener("click", ({ target }) => target.matches("[data-discard]") && forget());
   if (form.querySelector("[role=alert]")) return save(form);
   const fresh = draft && (await render(new URLSearchParams(draft.body))).querySelector("form:has(#steps)");
   if (!fresh) return;

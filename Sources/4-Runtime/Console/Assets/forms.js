@@ -7,6 +7,7 @@ import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
 import { enhanceSteps, showStepProblems } from "./steps.js";
 import { localize, zone } from "./time.js";
+import { showLines } from "./yaml.js";
 
 const form = document.querySelector("[data-form]");
 let timer;
@@ -24,6 +25,7 @@ async function preview() {
     const page = localize(parse(await post("1")));
     const fresh = page.getElementById("derived");
     if (!fresh || number !== latest) return;
+    if (form.elements.yaml) showLines(fresh);
     patch(document.getElementById("derived"), fresh);
     showStepProblems(page);
   } catch {

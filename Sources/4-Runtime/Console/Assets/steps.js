@@ -73,14 +73,14 @@ function followWhen(card, isCleanup) {
 
 // Copies the errors of a preview into the cards, without touching what the user is typing.
 export function showStepProblems(page) {
-  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-card [id$=-about]")) {
+  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-title, .step-card [id$=-about]")) {
     const old = document.getElementById(fresh.id);
     if (!old) continue;
     const isWrong = Boolean(fresh.querySelector(".problem"));
     patchChildren(old, fresh);
     const control = fresh.id.endsWith("-about") && document.getElementById(fresh.id.slice(0, -6));
     if (control) control.ariaInvalid = isWrong ? "true" : null;
-    if (isWrong) old.closest("details")?.toggleAttribute("open", true);
+    if (isWrong) for (const fold of ["details", ".step-card"]) old.closest(fold)?.toggleAttribute("open", true);
   }
   const box = document.querySelector(`#step-graph [href="#${document.activeElement.closest(".step-card")?.id}"]`);
   box?.closest(".flow").scrollTo({ left: box.getCTM().e - 200 });
@@ -94,9 +94,10 @@ export function enhanceSteps(form, redraw) {
     if (!fresh) return form.requestSubmit(button);
     offerNeeds();
     const card = document.getElementById(`step-${button.dataset.step}`) ?? fresh;
+    if (!button.value.startsWith("remove")) card.open = true;
     const [action] = button.value.split(" ");
     const again = ["up", "down"].includes(action) && card.querySelector(`[value^="${action} "]`);
-    (again || card.querySelector("[data-part=name] input, [data-step]")).focus();
+    (again || card.querySelector(card.open ? "[data-part=name] input" : "summary, [data-step]")).focus();
     announce({ add: "Step added.", remove: "Step removed." }[action] ?? "Step moved.");
   }
   form.addEventListener("click", (event) => {
@@ -104,6 +105,8 @@ export function enhanceSteps(form, redraw) {
     if (target.closest(".step-card .offers button")) {
       toggleNeed(target.closest(".step-card"), target.value);
     }
+    const box = target.closest("#step-graph a");
+    if (box) form.querySelector(box.getAttribute("href")).open = true;
     if (!target.matches("#steps [data-step]")) return;
     event.preventDefault();
     press(target);

@@ -48,6 +48,8 @@ struct Field: Sendable {
   var suggests = ""
   /// Set if passwords were removed from `initial`.
   var hiddenText: HiddenText?
+  /// Replaces the label, the control and the hint.
+  var markup: HTML?
 
   init(
     _ name: String, _ label: String, _ kind: Kind = .text, _ initial: String = "", hint: String = ""
@@ -98,6 +100,8 @@ struct Field: Sendable {
 
   /// - Parameter remark: an error or another message that the user must see before submitting.
   func html(_ id: String, value: String, offset: String, remark: HTML, isWrong: Bool) -> HTML {
+    let problem: HTML = remark.isEmpty ? "" : #"<div class="problem">\#(remark)</div>"#
+    if let markup { return #"<div class="field">\#(markup)\#(problem)</div>"# }
     var attributes: HTML = #"id="\#(id)" name="\#(value: name)" aria-describedby="\#(id)-about""#
     attributes += "\(if: isRequired, " required")\(if: isWrong, #" aria-invalid="true""#)"
     if !suggests.isEmpty { attributes += #" data-suggests="\#(suggests)""# }
@@ -145,8 +149,7 @@ struct Field: Sendable {
     }
     return """
       <div class="field">\(title)\(control)\(offers.html(id + "-offers"))<div id="\(id)-about">\
-      \(if: !remark.isEmpty, #"<div class="problem">\#(remark)</div>"#)\
-      \(if: !hint.isEmpty, #"<p class="hint">\#(hint)</p>"#)</div></div>
+      \(problem)\(if: !hint.isEmpty, #"<p class="hint">\#(hint)</p>"#)</div></div>
       """
   }
 }

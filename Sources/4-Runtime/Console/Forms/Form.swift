@@ -25,11 +25,16 @@ struct Form: Sendable {
     #"<button class="unseen" tabindex="-1" aria-hidden="true"></button>"#
 
   let title: String
-  let values: FormValues
+  var values: FormValues
   private let here: Link
   private let origin: Link
   /// One or two sentences that explain the action.
   var about = HTML()
+  var tabs = HTML()
+  /// The page to which a preview redirects, because the user has chosen another tab.
+  var exit: Link?
+  /// The titles of the sections that are folded together, under "More settings".
+  var rareGroups: Set<String> = []
   /// A preview of the input's effect, such as the next scheduled runs. It is updated while the user
   /// types.
   var preview: HTML?
@@ -120,7 +125,8 @@ struct Form: Sendable {
       context.purpose = .preview
     }
     do {
-      return .show(try await make(context).page(problem))
+      let form = try await make(context)
+      return form.exit.map { .done("", at: $0) } ?? .show(form.page(problem))
     } catch {
       return .show(kept(context, after: try problem ?? HTTPProblem(any: error)))
     }
@@ -165,7 +171,7 @@ struct Form: Sendable {
     let inputs = fields(failure, steps)
     let form: HTML = """
       <form class="form\(if: hasColumns, " split")" method="post" action="\(here)" data-form>\
-      \(Form.hidden(state))<h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\
+      \(Form.hidden(state))<h1>\(title)</h1>\(tabs)\(if: !about.isEmpty, "<p>\(about)</p>")\
       \(failure.map(alert(naming:)))\(hasColumns ? #"<div class="fields">\#(inputs)</div>"# : inputs)\
       \(derived)<div class="actions">\(if: action != nil, submit)\
       \(if: preview != nil, again)\(HTML.link("Back", caller ?? origin))</div></form>
@@ -212,6 +218,10 @@ struct Form: Sendable {
         groups[groups.count - 1].isOpen = true
       }
     }
+    let rare = groups.filter { rareGroups.contains($0.title) }
+    groups.removeAll { rareGroups.contains($0.title) }
+    let folds = HTML(rare.map { .fold($0.title, isOpen: $0.isOpen, $0.content) })
+    groups.append(("More settings", folds, rare.contains { $0.isOpen }))
     return HTML(
       groups.map { $0.title.isEmpty ? $0.content : .fold($0.title, isOpen: $0.isOpen, $0.content) })
   }

@@ -1,3 +1,4 @@
+import JobFiles
 import Messages
 import Units
 
@@ -98,22 +99,13 @@ struct FormValues: Sendable {
       Self.text(ofThousandths: range.lowerBound), Self.text(ofThousandths: range.upperBound)
     )
     return try read(name, "a number from \(low) to \(high) with at most three decimal places") {
-      text in
-      let whole = text.prefix { $0 != "." }
-      let fraction = text.dropFirst(whole.count + 1)
-      let digits = String(whole) + String(fraction)
-      guard fraction.count <= 3, !digits.isEmpty, digits.allSatisfy(\.isNumber),
-        let number = UInt32(digits + String(repeating: "0", count: 3 - fraction.count))
-      else { return nil }
-      return range.contains(number) ? number : nil
+      Thousandths.parse($0).map { UInt32($0) }.flatMap { range.contains($0) ? $0 : nil }
     }
   }
 
   /// Formats 500 as `0.5` and 2000 as `2.0`. Zero is empty.
   static func text(ofThousandths number: UInt32) -> String {
-    var fraction = String(1_000 + number % 1_000).dropFirst()
-    while fraction.count > 1, fraction.last == "0" { fraction.removeLast() }
-    return number == 0 ? "" : "\(number / 1_000).\(fraction)"
+    number == 0 ? "" : Thousandths.text(UInt64(number))
   }
 
   func duration(_ name: String) throws(Failure) -> TimeSpan? {
@@ -188,8 +180,7 @@ struct FormValues: Sendable {
 
   /// Formats a size without rounding. Zero is empty, and a size of up to four digits has no unit.
   static func text(ofSize size: UInt64) -> String {
-    let power = size < 10_000 ? 0 : min(4, size.trailingZeroBitCount / 10)
-    return size == 0 ? "" : "\(size >> (10 * power))" + ["", "KiB", "MiB", "GiB", "TiB"][power]
+    size == 0 ? "" : size < 10_000 || size % 1_024 != 0 ? String(size) : SizeText.exact(size)
   }
 
   /// Returns the value of a `moment` field for a command line, or an empty string if it is not a

@@ -727,7 +727,7 @@ async function save(form) {
   for (const control of [...form.elements].filter(isSecret)) {
     // Without its fingerprint, a field returns to its stored value.
     for (const prefix of ["", "_was."]) body.delete(prefix + control.name);
-    const group = control.closest("[role=group]")?.ariaLabel;
+    const group = control.closest(".step-card, [role=group]")?.ariaLabel;
     omitted.push(`“${control.labels[0].textContent}”${group ? ` in ${group}` : ""}`);
   }
   const iv = random(12);
@@ -744,6 +744,7 @@ export async function keepDraft(form, render) {
     document.addEventListener(type, ({ target }) => form.contains(target) && save(form));
   }
   form.addEventListener("submit", forget);
+  form.addEventListener("click", ({ target }) => target.matches("[data-discard]") && forget());
   if (form.querySelector("[role=alert]")) return save(form);
   const fresh = draft && (await render(new URLSearchParams(draft.body))).querySelector("form:has(#steps)");
   if (!fresh) return;
@@ -753,6 +754,54 @@ export async function keepDraft(form, render) {
   const text = `Your unsaved draft was restored.${lost && ` A draft keeps no passwords, so enter ${lost} again.`}`;
   const look = { className: `callout ${lost ? "warning" : "running"}`, role: "status" };
   form.querySelector("h1").after(element("div", look, element("div", {}, text), discard));
+}
+
+"""###),
+("editor.css", ###"""
+/* The two editors of a job */
+.form .tabs.editors { margin: 0 }
+.editors > * { display: flex; align-items: center; min-height: 28px; padding: 4px 12px; border-radius: 6px }
+.editors > button { border: 0; background: none }
+#job-schedules { padding: 0; list-style: none; line-height: 24px }
+.fields > details > details { margin: 0 -16px; padding: 0 16px 0 32px; border-top: 1px solid var(--line) }
+.fields > details > details[open] { padding-bottom: 16px }
+.fields > details > details > summary { width: auto; padding: 8px 0; font-weight: 400 }
+.form .fields > details[open]:has(> details) { padding-bottom: 0 }
+
+/* A step is folded to one line. */
+details.step-card { display: block; padding-block: 0 }
+.step-card > summary { width: auto; padding: 8px 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
+.step-order :is(.after, .before) { margin-block: -6px }
+.step-title > * + * { margin-left: 8px }
+.step-card > div { display: grid; grid-template-columns: minmax(0, 1fr); gap: 8px; padding-bottom: 8px }
+
+/* The YAML text and its line numbers scroll together. */
+.fields:has(.source) { padding: 0; border: 0; background: none }
+.source {
+  display: flex; align-items: start; max-height: max(400px, 100vh - 340px); overflow-y: auto;
+  border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page);
+}
+.source:focus-within { outline: 2px solid var(--link) }
+#gutter { display: grid; flex: none; padding: 8px 0 24px; border-right: 1px solid var(--line); user-select: none }
+#gutter, #yaml { font: 13px/20px var(--mono) }
+#gutter > * { min-width: 40px; padding: 0 8px; color: var(--muted); text-align: right }
+#gutter > .failed { background: var(--failed); color: var(--page); font-weight: 600 }
+#yaml {
+  flex: 1; min-width: 0; padding: 8px 12px 24px; border: 0; outline: 0; background: none; box-shadow: none;
+  resize: none; white-space: pre;
+}
+#changes pre { border: 1px solid var(--line); background: var(--page) }
+#changes :is(ins, del) { display: block; background: color-mix(in srgb, currentcolor 8%, transparent) }
+#yaml-problem ~ #step-graph { margin-top: 12px }
+
+@media (min-width: 900px) {
+  .form.split:has(.step-card, .source) { grid-template-columns: repeat(2, minmax(0, 1fr)) }
+  /* Short fields share a row, so that a flow fits into two screens. */
+  .fields:has(> #steps) { grid-template-columns: repeat(2, minmax(0, 1fr)); align-items: start }
+  .fields:has(> #steps) > :not(:has(> [name=schedule], > [name=zone], > [name^=placement], > [name^=notify])) {
+    grid-column: 1 / -1;
+  }
+  .fields:has(> #steps) > :has(> [name^=placement]) { grid-column: 1 }
 }
 
 """###),
@@ -996,6 +1045,7 @@ import { placeMoments } from "./moments.js";
 import { showOffers } from "./offers.js";
 import { enhanceSteps, showStepProblems } from "./steps.js";
 import { localize, zone } from "./time.js";
+import { showLines } from "./yaml.js";
 
 const form = document.querySelector("[data-form]");
 let timer;
@@ -1013,6 +1063,7 @@ async function preview() {
     const page = localize(parse(await post("1")));
     const fresh = page.getElementById("derived");
     if (!fresh || number !== latest) return;
+    if (form.elements.yaml) showLines(fresh);
     patch(document.getElementById("derived"), fresh);
     showStepProblems(page);
   } catch {
@@ -2403,14 +2454,14 @@ function followWhen(card, isCleanup) {
 
 // Copies the errors of a preview into the cards, without touching what the user is typing.
 export function showStepProblems(page) {
-  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-card [id$=-about]")) {
+  for (const fresh of page.querySelectorAll("#steps-problem, .step-order, .step-title, .step-card [id$=-about]")) {
     const old = document.getElementById(fresh.id);
     if (!old) continue;
     const isWrong = Boolean(fresh.querySelector(".problem"));
     patchChildren(old, fresh);
     const control = fresh.id.endsWith("-about") && document.getElementById(fresh.id.slice(0, -6));
     if (control) control.ariaInvalid = isWrong ? "true" : null;
-    if (isWrong) old.closest("details")?.toggleAttribute("open", true);
+    if (isWrong) for (const fold of ["details", ".step-card"]) old.closest(fold)?.toggleAttribute("open", true);
   }
   const box = document.querySelector(`#step-graph [href="#${document.activeElement.closest(".step-card")?.id}"]`);
   box?.closest(".flow").scrollTo({ left: box.getCTM().e - 200 });
@@ -2424,9 +2475,10 @@ export function enhanceSteps(form, redraw) {
     if (!fresh) return form.requestSubmit(button);
     offerNeeds();
     const card = document.getElementById(`step-${button.dataset.step}`) ?? fresh;
+    if (!button.value.startsWith("remove")) card.open = true;
     const [action] = button.value.split(" ");
     const again = ["up", "down"].includes(action) && card.querySelector(`[value^="${action} "]`);
-    (again || card.querySelector("[data-part=name] input, [data-step]")).focus();
+    (again || card.querySelector(card.open ? "[data-part=name] input" : "summary, [data-step]")).focus();
     announce({ add: "Step added.", remove: "Step removed." }[action] ?? "Step moved.");
   }
   form.addEventListener("click", (event) => {
@@ -2434,6 +2486,8 @@ export function enhanceSteps(form, redraw) {
     if (target.closest(".step-card .offers button")) {
       toggleNeed(target.closest(".step-card"), target.value);
     }
+    const box = target.closest("#step-graph a");
+    if (box) form.querySelector(box.getAttribute("href")).open = true;
     if (!target.matches("#steps [data-step]")) return;
     event.preventDefault();
     press(target);
@@ -2643,6 +2697,69 @@ export function localize(root) {
     }
   }
   return root;
+}
+
+"""###),
+("yaml.js", ###"""
+// Enhances the YAML editor with line numbers that follow the text, indentation, and links to lines.
+
+import { element } from "./dom.js";
+
+const area = document.getElementById("yaml");
+const gutter = document.getElementById("gutter");
+const [minLines, maxLines] = [20, 10000];
+
+function number() {
+  area.rows = Math.min(Math.max(area.value.split("\n").length, minLines), maxLines);
+  while (gutter.childElementCount > area.rows) gutter.lastChild.remove();
+  for (let line = gutter.childElementCount + 1; line <= area.rows; line += 1) {
+    gutter.append(element("span", { id: `line-${line}` }, String(line)));
+  }
+  area.scrollTop = 0;
+}
+
+function goToLine(event) {
+  const line = Number(event.target.closest("a")?.getAttribute("href").match(/^#line-(\d+)$/)?.[1]);
+  if (!line) return;
+  event.preventDefault();
+  const lines = area.value.split("\n").slice(0, line);
+  const end = lines.join("\n").length;
+  area.focus({ preventScroll: true });
+  area.setSelectionRange(end - lines.at(-1).trimStart().length, end);
+  document.getElementById(`line-${line}`)?.scrollIntoView({ block: "center" });
+}
+
+// Enter keeps the line's indentation. Tab is left alone, so that the keyboard can leave the field.
+function indent(event) {
+  if (event.key !== "Enter" || event.isComposing) return;
+  const line = area.value.slice(0, area.selectionStart).split("\n").at(-1);
+  const spaces = " ".repeat(line.match(/^ *(- )?/)[0].length);
+  // Unlike a change of the value, this command can be undone.
+  if (document.execCommand("insertText", false, `\n${spaces}`)) event.preventDefault();
+}
+
+// Marks the line of a preview's error. While the text cannot be read, the last graph stays in view.
+export function showLines(fresh) {
+  const problem = fresh.querySelector("#yaml-problem");
+  const graph = document.getElementById("step-graph");
+  if (problem && graph && !fresh.querySelector("#step-graph")) problem.after(graph.cloneNode(true));
+  const wrong = problem?.querySelector("[href^='#line-']")?.getAttribute("href");
+  gutter.querySelector(".failed")?.classList.remove("failed");
+  if (wrong) gutter.querySelector(wrong)?.classList.add("failed");
+  area.ariaInvalid = problem ? "true" : null;
+}
+
+if (area) {
+  let isLeaving = false;
+  area.addEventListener("input", number);
+  area.addEventListener("keydown", indent);
+  area.form.addEventListener("click", goToLine);
+  area.form.addEventListener("click", ({ target }) => (isLeaving = target.matches("[data-discard]")));
+  area.form.addEventListener("submit", () => (isLeaving = true));
+  // After a rejected save, the page itself contains unsaved text.
+  const isUnsaved = () => area.value !== area.defaultValue || area.form.querySelector("[role=alert]");
+  addEventListener("beforeunload", (event) => !isLeaving && isUnsaved() && event.preventDefault());
+  number();
 }
 
 """###),

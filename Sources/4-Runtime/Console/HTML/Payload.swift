@@ -1,3 +1,4 @@
+import JobFiles
 import Messages
 import Units
 
@@ -13,7 +14,8 @@ struct Payload {
   /// The payload as text, or nil if it is binary. JSON of up to `maxShown` bytes is indented.
   var text: String? {
     if bytes.count <= Payload.maxShown, let json = try? JSON(parsing: bytes) {
-      return Payload.indented(json, "")
+      return String(
+        decoding: JSONLayout.indented(Bytes(json.encoded.utf8)).dropLast(), as: UTF8.self)
     }
     return bytes.contains(0) ? nil : String(validating: bytes, as: UTF8.self)
   }
@@ -35,21 +37,6 @@ struct Payload {
     guard !bytes.isEmpty else { return "" }
     return
       "<code>\(HTML.excerpt(String(decoding: bytes.prefix(200), as: UTF8.self), bytes: 120))</code>"
-  }
-
-  private static func indented(_ json: JSON, _ margin: String) -> String {
-    let inner = margin + "  "
-    func block(_ open: String, _ lines: [String], _ close: String) -> String {
-      "\(open)\n\(lines.map { inner + $0 }.joined(separator: ",\n"))\n\(margin)\(close)"
-    }
-    switch json {
-    case .array(let elements) where !elements.isEmpty:
-      return block("[", elements.map { indented($0, inner) }, "]")
-    case .object(let members) where !members.isEmpty:
-      let lines = members.map { "\(JSON.string($0.key).encoded): \(indented($0.value, inner))" }
-      return block("{", lines, "}")
-    default: return json.encoded
-    }
   }
 
   /// Returns a line-by-line diff of two texts.

@@ -26,13 +26,24 @@ struct HiddenText: Sendable {
       return try Self.restore(items: Self.lines(edited), Self.lines(shown), Self.lines(stored))
         .compactMap(\.text).joined(separator: "\n")
     } catch {
-      throw .field(
-        field, .fieldInvalid,
-        """
-        \(Masker.marker) stands for a hidden value, which can only be kept if you leave the \
-        surrounding text unchanged: enter the actual value instead
-        """)
+      throw Self.stray(in: field)
     }
+  }
+
+  /// Also rejects a marker that the user has moved here from another value.
+  func restoringStrictly(_ edited: String, field: String) throws(Failure) -> String {
+    guard stored == shown else { return try restoring(edited, field: field) }
+    guard edited.contains(Masker.marker), !shown.contains(Masker.marker) else { return edited }
+    throw Self.stray(in: field)
+  }
+
+  private static func stray(in field: String) -> Failure {
+    .field(
+      field, .fieldInvalid,
+      """
+      \(Masker.marker) stands for a hidden value, which can only be kept if you leave the \
+      surrounding text unchanged: enter the actual value instead
+      """)
   }
 
   private static func lines(_ text: String) -> [JSON] {

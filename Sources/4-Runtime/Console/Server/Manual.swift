@@ -15,6 +15,7 @@ final class Manual: Sendable {
 
   /// The manual's page for each part of the console. The first path that matches counts.
   private static let pages: KeyValuePairs<String, String> = [
+    "jobs/*/yaml": "docs/guides/job-files.md", "jobs/-/*/yaml": "docs/guides/job-files.md",
     "jobs/-/new-flow": "docs/guides/flows.md", "jobs/*/run": "docs/guides/parameters.md",
     "executions/*/approve": "docs/guides/approvals.md",
     "executions/*/abandon": "docs/operate/lost-hosts.md",

@@ -2,7 +2,6 @@ internal import ArgumentParser
 internal import Messages
 internal import Sandbox
 internal import Units
-internal import YAML
 
 struct JobExport: ClusterCommand {
   static let configuration = CommandConfiguration(
@@ -29,7 +28,7 @@ struct JobExport: ClusterCommand {
     let stored = try await StoredJobs.read(jobs.isEmpty ? nil : jobs, on: cluster)
     let (chosen, notes) = try JobExport.choose(jobs, from: stored)
     let specs = chosen.map(stored.spec)
-    let file = cluster.output == .yaml ? try JobExport.yaml(of: specs) : JobSpec.file(of: specs)
+    let file = cluster.output == .yaml ? try JobSpec.yaml(of: specs) : JobSpec.file(of: specs)
     if cluster.output == .name {
       for job in chosen { Terminal.print(job.name) }
     } else if Terminal.isOutputTerminal {
@@ -38,18 +37,6 @@ struct JobExport: ClusterCommand {
       try Terminal.printData(file)
     }
     for note in notes { Terminal.printError(note) }
-  }
-
-  static func yaml(of specs: [JobSpec]) throws(Problem) -> Bytes {
-    var jobs: [JSON] = []
-    for spec in specs {
-      do { jobs += try JSON(parsing: JobSpec.file(of: [spec]))["jobs"]?.elements ?? [] } catch {
-        throw Problem(
-          "job \(spec.name) cannot be exported as YAML: \(error.what)",
-          hint: "correct the job's config or payloads, or export it as JSON", status: .data)
-      }
-    }
-    return Bytes(YAMLText.file(.object([JSON.Member("jobs", .array(jobs))])).utf8)
   }
 
   /// Returns the jobs to export, sorted by name, and notes about anything that the file omits.

@@ -63,7 +63,7 @@ enum JobOptions: FlagTable {
     case "target.wave", "target.wave_percent": row = FlowFlags.adapting(wave: row)
     case "target":
       row.completion = .list(["all", "one"])
-      row.read = { try FlowFlags.target($0[0]) }
+      row.read = { try ShortForm.target($0[0]) }
     case "edition":
       row.completion = .list(Edition.allCases.reversed().map(\.text))
       row.help = info.plainSummary + " Default for a new job: $CARILLON_EDITION, or none."

@@ -14,11 +14,7 @@ enum ScheduleOptions: FlagTable {
     FlagRow(
       "interval.every", "every", "Run at this interval, such as 90s, 6h, 1d or 1mo.",
       valueName: "interval"
-    ) {
-      var schedule = Schedule()
-      schedule.timing = .interval(try Timing.interval(every: $0[0]))
-      return FieldValues(of: schedule)
-    },
+    ) { try ShortForm.every($0[0]) },
     FlagRow(
       "interval.anchor_time", "anchor",
       """
@@ -89,9 +85,6 @@ enum ScheduleOptions: FlagTable {
       "labels", "label", "A label for the schedule. Can be repeated.", clearFlag: "no-labels"),
   ]
 
-  /// The members of the `oneof` for the timing. A schedule has exactly one of them.
-  static let timings = ["cron", "interval", "at_time"]
-
   /// Returns the update mask. The cluster accepts only top-level fields in the mask of a schedule.
   static func mask(for paths: [String]) -> [String] {
     paths.map(\.topLevelField).reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
@@ -112,12 +105,12 @@ extension GivenFields {
   func schedule(_ values: FieldValues, time: ReadTime) async throws -> Schedule {
     let typed = ["cron", "interval.every", "at_time"].filter { self[$0] != nil }
     let kept = values.filter { path, _ in
-      guard let new = typed.first, ScheduleOptions.timings.contains(path.topLevelField) else {
+      guard let new = typed.first, Timing.fields.contains(path.topLevelField) else {
         return true
       }
       return path.topLevelField == new.topLevelField
     }
-    let hasTiming = ScheduleOptions.timings.contains { timing in
+    let hasTiming = Timing.fields.contains { timing in
       values.keys.contains { $0.isOrIsIn(timing) }
     }
     guard typed.count == 1 || typed.isEmpty && hasTiming else {
@@ -166,7 +159,7 @@ struct ScheduleUpdate: ClusterCommand {
     request.schedule?.payload = payload
     let changed: Schedule = try await cluster.write(Methods.ScheduleService.updateSchedule, request)
     let moves = request.updateMask.contains {
-      ["zone", "calendars", "exclusions"].contains($0) || ScheduleOptions.timings.contains($0)
+      ["zone", "calendars", "exclusions"].contains($0) || Timing.fields.contains($0)
     }
     let meaning = moves ? await ScheduleMeaning.text(changed, on: cluster) : nil
     let name = "schedule \(changed.name) of \(changed.job)"

@@ -41,14 +41,7 @@ package struct PlacementFlags: ParsableArguments {
 
   /// Combines the values of a flag into one selector.
   package static func selector(_ texts: [String], _ flag: String) throws(Problem) -> String {
-    for text in texts {
-      guard !text.allSatisfy(\.isWhitespace), !text.hasSuffix("=") else {
-        throw Problem(
-          "--\(flag) '\(text)' has no value",
-          hint: "use a host name such as db1, or a label such as rack=b4", status: .usage)
-      }
-    }
-    return HostSelector.text(texts)
+    try ShortForm.selector(texts, flag)
   }
 }
 

@@ -112,13 +112,7 @@ struct JobSetApplier {
         both.schedules += renamed.statedSchedules
         return try await send(both, batch + [renamed])
       }
-      let schedules = batch.flatMap(\.steps).filter { $0.change.action != .deleted }.map(\.source)
-      for (list, sources) in [("jobs", batch.map(\.source)), ("schedules", schedules)] {
-        for (index, source) in sources.enumerated()
-        where problem.field.hasPrefix("\(list)[\(index)]") {
-          throw source.locating(problem, under: "\(list)[\(index)]")
-        }
-      }
+      if let located = JobPlan.locating(problem, in: batch) { throw located }
       guard request.validateOnly, TeamName.team(ofOwner: request.owner) != nil,
         [.notPermitted, .data, .missing].contains(problem.status),
         let plan = await culprit(of: problem, in: batch)

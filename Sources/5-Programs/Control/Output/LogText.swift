@@ -31,27 +31,8 @@ package enum LogText {
 
   /// Escapes control characters except the tab, so that a job's output cannot control the reader's
   /// terminal.
-  package static func printable(_ text: String) -> String { printable(text, isControl) }
+  package static func printable(_ text: String) -> String { PrintableText.line(text) }
 
   /// Like `printable`, but keeps line breaks.
-  static func printableLines(_ text: String) -> String {
-    printable(text) { $0 != "\n" && isControl($0) }
-  }
-
-  private static func printable(_ text: String, _ isControl: (Unicode.Scalar) -> Bool) -> String {
-    guard text.unicodeScalars.contains(where: isControl) else { return text }
-    var shown = ""
-    for scalar in text.unicodeScalars {
-      if isControl(scalar) {
-        shown += "\\x" + (scalar.value < 16 ? "0" : "") + String(scalar.value, radix: 16)
-      } else {
-        shown.unicodeScalars.append(scalar)
-      }
-    }
-    return shown
-  }
-
-  private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
-    scalar.value != 9 && (scalar.value < 32 || (127...159).contains(scalar.value))
-  }
+  static func printableLines(_ text: String) -> String { PrintableText.lines(text) }
 }

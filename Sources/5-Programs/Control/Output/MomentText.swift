@@ -88,3 +88,38 @@ extension Problem {
       hint: "a range includes its start but not its end", status: .usage)
   }
 }
+
+extension Moment {
+  /// The instant in this machine's time zone, which tables also use.
+  package var local: Instant {
+    switch self {
+    case .instant(let time): time
+    case .wall(let time): TimeText.instant(wall: time)
+    }
+  }
+
+  /// Returns the instant in a time zone, using the cluster's zone data; an empty zone means UTC. As
+  /// in schedules, a time that daylight saving skips becomes the instant right after the gap, and a
+  /// time that occurs twice means its first occurrence.
+  func resolved(in zone: String, on cluster: Cluster) async throws -> Instant {
+    guard case .wall(let wall) = self else { return local }
+    if zone.isEmpty || zone == "UTC" { return wall }
+    // To use the cluster's zone data, preview a schedule that runs once a year at that time.
+    let clock = wall.description
+    let fields = clock.split { "-T:.Z".contains($0) }.compactMap { Int($0) }
+    let cron = "\(fields[5]) \(fields[4]) \(fields[3]) \(fields[2]) \(fields[1]) ?"
+    var schedule = Schedule(zone: zone)
+    schedule.timing = .cron(cron)
+    let preview: PreviewScheduleResponse = try await cluster.read(
+      Methods.ScheduleService.previewSchedule,
+      PreviewScheduleRequest(definition: schedule, afterTime: wall - .hours(48), count: 1))
+    guard let item = preview.items.first, let due = item.dueTime, due < wall + .hours(48) else {
+      throw Problem(
+        "cannot convert \(clock.prefix(16)) to a time in \(zone)",
+        hint: "add an offset, such as 02:30+01:00",
+        status: .usage)
+    }
+    if !item.note.isEmpty { Terminal.printError("\(clock.prefix(10)), \(zone): \(item.note)") }
+    return due + .microseconds(wall.microseconds - wall.seconds * 1_000_000)
+  }
+}

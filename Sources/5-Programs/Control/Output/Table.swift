@@ -72,7 +72,6 @@ package struct Table {
   }
 
   package static func cut(_ text: String, to width: Int) -> String {
-    guard text.count > width else { return text }
-    return width < 2 ? String(text.prefix(width)) : String(text.prefix(width - 1)) + "…"
+    PrintableText.cut(text, to: width)
   }
 }

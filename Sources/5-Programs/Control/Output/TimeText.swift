@@ -36,9 +36,7 @@ package enum TimeText {
   }
 
   /// Formats a time as RFC 3339, with a fraction only if it is not zero.
-  package static func utc(_ time: Instant) -> String {
-    time.description.replacing(".000000Z", with: "Z")
-  }
+  package static func utc(_ time: Instant) -> String { FieldValue.time(time).text(as: .time) }
 
   /// Formats a local time as `Mar 27 02:30`.
   static func minute(_ time: Instant) -> String {

@@ -16,20 +16,29 @@ struct JobDraft: Sendable {
   /// Extra schedules copied from the source job, which the job's own `schedule` field cannot
   /// express.
   private var schedules: [Schedule]
+  private let existing: JobSchedules
+  /// All values of the form, which include those of an existing schedule.
+  private let form: FormValues
 
   private var isNew: Bool { base.id.isEmpty }
   private var hasWork: Bool {
     ["command", "handler"].contains { !values.text($0).isEmpty }
       || ![StepCard](text: values["steps"]).filled.isEmpty
   }
-  var changesNothing: Bool { !isNew && values.changed.isEmpty && secret == nil }
+  var changesNothing: Bool {
+    !isNew && values.changed.isEmpty && secret == nil && existing.mask(form).isEmpty
+  }
 
-  init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ context: RequestContext)
+  init(
+    _ form: FormValues, from base: Job, schedules: [Schedule] = [],
+    existing: JobSchedules = JobSchedules(), _ context: RequestContext
+  )
     throws(Failure)
   {
     (self.context, self.base, values, secret) = (
-      context, base, Self.jobValues(form), NewSecret(form)
+      context, base, Self.jobValues(existing.jobPart(of: form)), NewSecret(form)
     )
+    (self.existing, self.form) = (existing, form)
     var kept = Self.keptFields(of: base)
     if values.changed.contains("steps") { kept.steps = base.steps }
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
@@ -81,6 +90,7 @@ struct JobDraft: Sendable {
       throw Failure.field("command", .fieldInvalid, "enter a command, a handler or steps")
     }
     try await secret?.check(context)
+    try await existing.save(form, isDryRun: true, context)
     if let own = schedules.first(where: { $0.name == "default" }) {
       do { _ = try await CronFields.preview(of: own, context) } catch let problem as HTTPProblem {
         let isZone = problem.failure.violations.contains { $0.field.hasSuffix("zone") }
@@ -108,6 +118,7 @@ struct JobDraft: Sendable {
       if let made { try await made.delete(version: made.version, context) }
       throw problem
     }
+    try await existing.save(form, isDryRun: false, context)
     try await copySchedules()
     context.warnings.add(queueWarnings + saved.warnings)
     return saved
@@ -197,16 +208,20 @@ struct JobDraft: Sendable {
   // MARK: Preview
 
   static func preview(
-    in form: inout Form, from base: Job, schedules: [Schedule] = [], _ context: RequestContext
+    in form: inout Form, from base: Job, schedules: [Schedule] = [],
+    existing: JobSchedules = JobSchedules(), _ context: RequestContext
   ) async throws {
+    form.rareGroups = JobLayout.rareGroups(of: form.values.fields)
     var times = HTML()
     try await form.tryOut(context) { values in
-      times = try await dueTimes(values, base, context)
+      times = try await dueTimes(values, existing.shown(in: base), context)
       guard values.isPosted else { return "" }
       // A marker in place of a default may not satisfy the schema.
       var values = values
       values.restored["payload_schema"] = try values.restoringPasswords().restored["payload_schema"]
-      return try await JobDraft(values, from: base, schedules: schedules, context).remarks()
+      return try await JobDraft(
+        values, from: base, schedules: schedules, existing: existing, context
+      ).remarks()
     }
     // The next scheduled runs stay visible even if another field is invalid.
     form.preview = form.preview.map { $0 + times }
@@ -219,7 +234,8 @@ struct JobDraft: Sendable {
     var schedule = Schedule(zone: values.text("zone"))
     switch values.text("schedule") {
     case "" where !base.id.isEmpty && !base.schedule.isEmpty:
-      return .warnings(["the job's default schedule will be deleted"])
+      return .warnings(["the schedule will be deleted"])
+    case "" where values.fields.contains(where: { $0.markup != nil }): return ""
     case "": return #"<p class="muted">Choose a schedule to preview its next runs.</p>"#
     case Job.bootSchedule: return "<p>The job runs on each host when the host boots.</p>"
     case let text: schedule.timing = .cron(text)

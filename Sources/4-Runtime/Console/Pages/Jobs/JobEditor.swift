@@ -1,14 +1,10 @@
+import JobFiles
 import Messages
 import Units
 
 /// The forms that create, copy and edit a job.
 enum JobEditor {
   static let defaultJitter: UInt32 = 20
-  /// The backoff fields, which depend on each other and are always sent together.
-  private static let waits = [
-    "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",
-  ]
-
   private static let blank = Job(queue: "default")
 
   static func create(_ context: RequestContext) async throws -> Form {
@@ -19,7 +15,8 @@ enum JobEditor {
     try await create(asFlow: true, context)
   }
 
-  private static func create(asFlow: Bool, _ context: RequestContext) async throws -> Form {
+  /// Returns the initial values of a new job.
+  static func newJob(_ context: RequestContext) async -> Job {
     let own = context.ownModules
     var start = blank
     start.edition = await context.newestEdition.stored
@@ -29,17 +26,24 @@ enum JobEditor {
       // With several teams, the node chooses the queue for whichever module the user enters.
       if own.count == 1, context.ownTeams == own { start.queue = first }
     }
+    return start
+  }
+
+  private static func create(asFlow: Bool, _ context: RequestContext) async throws -> Form {
+    let start = await newJob(context)
     let fields = try await JobLayout.fields(start, isNew: true, asFlow: asFlow, context)
     var form = Form(asFlow ? "New flow" : "New job", fields, context, back: .jobs)
+    form.addTabs(yaml: Link.jobs / "-" / (asFlow ? "new-flow" : "new") / "yaml")
     form.command = creation(form.values)
     try await JobDraft.preview(in: &form, from: start, context)
-    return form.submits("Create") { [start] values in
+    return form.submits("Create") { values in
       .done("Created.", at: try await JobDraft(values, from: start, context).save().link)
     }
   }
 
   static func copy(_ context: RequestContext) async throws -> Form {
-    let source = try await PortableJob(context)
+    let original = try await PortableJob(context)
+    let source = try original.copy()
     var start = source.job
     start.name += "-copy"
     var fields = try await JobLayout.fields(start, isNew: true, context)
@@ -50,7 +54,7 @@ enum JobEditor {
         hint: others.map(\.name).joined(separator: ", "))
       fields.insert(box, at: index + 1)
     }
-    var form = Form("Copy \(source.job.name)", fields, context, back: source.job.link)
+    var form = Form("Copy \(source.job.name)", fields, context, back: original.job.link)
     form.about = """
       The copy has its own history. It is not managed by a manifest, and events do not trigger \
       it.
@@ -69,22 +73,21 @@ enum JobEditor {
   static func edit(_ context: RequestContext) async throws -> Form {
     let job = try await context.job()
     try context.over(job).requireForForm(.operator)
-    var form = Form(
-      "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, context), context,
-      back: job.link)
-    form.about = "Existing executions keep the job definition that they were created with."
-    if !job.module.isEmpty {
-      form.about =
-        "Your changes remain in effect until a deployment of \(job.module) changes the same field."
-    }
-    if let warning = job.overwriteWarning { form.about = warning }
-    form.version = job.version
-    form.command = command(CLICommand("job update", job.name), JobDraft.jobValues(form.values))
-      .after(NewSecret(form.values)?.command)
+    let existing = try await JobSchedules(of: job, context)
+    var fields = try await JobLayout.fields(existing.shown(in: job), isNew: false, context)
+    existing.add(to: &fields, of: job)
+    var form = Form("Edit \(job.name)", fields, context, back: job.link)
+    (form.about, form.version) = (job.editNote, job.version)
+    form.addTabs(yaml: job.link / "yaml")
+    let own = JobDraft.jobValues(existing.jobPart(of: form.values))
+    let update = command(CLICommand("job update", job.name), own).after(
+      NewSecret(form.values)?.command)
+    form.command =
+      existing.command(form.values)?.after(own.changed.isEmpty ? nil : update) ?? update
     if form.values.changed.contains("steps"), !canSpellSteps(form.values) { form.command = nil }
-    try await JobDraft.preview(in: &form, from: job, context)
+    try await JobDraft.preview(in: &form, from: job, existing: existing, context)
     return form.submits("Save") { values in
-      let draft = try JobDraft(values, from: job, context)
+      let draft = try JobDraft(values, from: job, existing: existing, context)
       _ = try await draft.save()
       return .done(draft.changesNothing ? "No changes to save." : "Saved.", at: job.link)
     }
@@ -126,7 +129,7 @@ enum JobEditor {
     if values.changed.contains(ParametersField.name) {
       job.payloadSchema = try ParametersField.schema(values)
     }
-    guard values.changed.contains(where: waits.contains) else { return job }
+    guard values.changed.contains(where: StatedJob.waits.contains) else { return job }
     job.retry.orEmpty.jitterPercent = try values.number("retry.jitter_percent") ?? defaultJitter
     // A jitter of 0 is absent on the wire, so another field must show that the backoff is set.
     if !job.setsWaits { job.retry.orEmpty.backoff = .exponential }
@@ -138,7 +141,7 @@ enum JobEditor {
     if changed != values.changed, !changed.contains("payload_schema") {
       changed.append("payload_schema")
     }
-    let together = changed.contains(where: waits.contains) ? waits : []
+    let together = changed.contains(where: StatedJob.waits.contains) ? StatedJob.waits : []
     // A cluster that is being upgraded can update `concurrency` only as a whole.
     return (changed.filter { !together.contains($0) } + together)
       .map { $0 == "concurrency.limit" ? "concurrency" : $0 }

@@ -1,11 +1,22 @@
+import APISchema
 import Messages
 
 /// Orders the fields of a job's form by relevance, and adds suggestions from the cluster.
 enum JobLayout {
   private static let placeholders = [
     "name": "nightly-backup", "command": "/usr/local/bin/backup.sh --all",
-    "placement.required": "Any host", "notify.to": "No one", "secrets": "None",
+    "placement.required": "Any host", "notify.to": "The operators", "secrets": "None",
   ]
+
+  private static let commandGroup = "A command instead of steps"
+
+  /// Returns the titles of the sections that few jobs of this kind need.
+  static func rareGroups(of fields: [Field]) -> Set<String> {
+    let isFlow = fields.contains { $0.isSteps && $0.group.isEmpty }
+    let usual: [FieldGroup] =
+      [.general, .target] + (isFlow ? [] : [.handler, .notifications, .steps])
+    return Set(FieldGroup.allCases.filter { !usual.contains($0) }.map(\.title) + [commandGroup])
+  }
 
   static func fields(_ job: Job, isNew: Bool, asFlow: Bool = false, _ context: RequestContext)
     async throws -> [Field]
@@ -25,20 +36,26 @@ enum JobLayout {
       first += take("handler")
       folded += take("command").map { $0.under("A command instead of a handler") }
     }
-    if asFlow || !job.steps.isEmpty {
-      first += [
-        "steps", "placement.required", "target", "target.wave", "target.wave_percent",
-        "target.canary",
-      ].flatMap(take)
-      folded += take("command").map { $0.under("A command instead of steps") }
+    let isFlow = asFlow || !job.steps.isEmpty
+    if isFlow {
+      first += take("steps")
+      // The steps need the space, so these fields are folded unless they are set.
+      folded = (["secrets", ParametersField.name].flatMap(take) + folded).map { field in
+        var field = field.under("Secrets and parameters")
+        field.opensGroup = !field.initial.isEmpty
+        return field
+      }
+      folded += take("command").map { $0.under(commandGroup) }
     }
+    folded = take("edition") + folded
     rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
     let offers = context.showsFields ? try await offers(context) : [:]
     return (first + rest).map { field in
       var field = field
       field.offers = offers[field.name] ?? Suggestions()
       field.placeholder = placeholders[field.name] ?? ""
-      field.opensGroup = !isNew && field.group == JobRow.generalGroup
+      if !isNew, !isFlow, field.group == JobRow.generalGroup { field.opensGroup = true }
+      if field.name == "target" { field.opensGroup = job.target != nil }
       return field
     }
   }

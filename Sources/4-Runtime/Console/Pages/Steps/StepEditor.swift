@@ -19,6 +19,7 @@ struct StepEditor {
 
   private let field: Field
   private let cards: [StepCard]
+  private let stored: Set<StepCard>
   private let here: Link
   private let graph: StepGraph
   /// The errors by the position of their card, and by the name of their field.
@@ -28,7 +29,7 @@ struct StepEditor {
   /// - Parameter failure: the error of the last submission or dry run.
   init(_ field: Field, _ values: FormValues, failure: Failure?, here: Link) {
     let typed = [StepCard](text: values[field.name])
-    (self.field, self.here) = (field, here)
+    (self.field, self.here, stored) = (field, here, Set([StepCard](text: field.initial)))
     // A new flow starts with an empty card.
     cards = typed.isEmpty && field.group.isEmpty ? [.blank] : typed
     graph = StepGraph(cards.map(\.outline))
@@ -96,12 +97,19 @@ struct StepEditor {
       let isOpen = parts.contains { !card[$0].isEmpty || problems[index]?[$0.rawValue] != nil }
       return .fold(title, isOpen: isOpen, #"<div class="parts">\#(controls(parts))</div>"#)
     }
+    let work: HTML =
+      card.runsJob
+      ? "runs job \(card[.job].isEmpty ? card[.name] : card[.job])"
+      : "<code>\(HTML.excerpt(card[.command], bytes: 80))</code>"
+    let isOpen = !stored.contains(card) || problems[index] != nil
     return """
       <div class="step-order" id="step-\(index)-order">\(graph.order(of: index))</div>\
-      <div class="step-card" id="step-\(index)" role="group" aria-label="Step \(index + 1)">\(names)\
-      <div class="heading"><b>Step \(index + 1)</b><div class="actions">\(buttons)</div></div>\
+      <details class="step-card" id="step-\(index)" aria-label="Step \(index + 1)"\(if: isOpen, " open")>\
+      <summary><span class="step-title" id="step-\(index)-title"><b>\(graph.title(index))</b> \
+      \(HTML.muted(work))</span></summary><div>\(names)\
       <div class="parts">\(controls([.name, .runs, .command, .job, .needs, .when]))\
-      \(controls([.undoes, .condition, .allowFailure]))</div>\(rare)</div>
+      \(controls([.undoes, .condition, .allowFailure]))</div>\(rare)\
+      <div class="actions">\(buttons)</div></div></details>
       """
   }
 

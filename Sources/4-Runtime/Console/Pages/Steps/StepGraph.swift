@@ -3,9 +3,6 @@ import Messages
 /// The graph beside the step editor, which accepts steps that are not valid yet. As in every graph of
 /// a flow, time runs to the right and parallel steps are stacked.
 struct StepGraph {
-  /// The width of a box in pixels, with which three columns fit beside the cards.
-  private static let width = 128
-
   private let steps: [FlowStep]
   /// The positions of the steps that each step needs, including implied needs.
   private let needs: [[Int]]
@@ -39,11 +36,12 @@ struct StepGraph {
       : #"<p class="parallel">In parallel with \#(above)</p>"#
   }
 
-  private func title(_ index: Int) -> String {
+  func title(_ index: Int) -> String {
     steps[index].name.isEmpty ? "Step \(index + 1)" : steps[index].name
   }
 
-  func html(_ shown: [Int], invalid: Set<Int>) -> HTML {
+  /// - Parameter anchor: returns the ID of the element to which the box of a step links.
+  func html(_ shown: [Int], invalid: Set<Int>, anchor: (Int) -> String = { "step-\($0)" }) -> HTML {
     // A cycle has no order, so the arrows that lead up within it are left out.
     let cyclic = Set(cyclic)
     let layout = FlowGraph(
@@ -55,20 +53,33 @@ struct StepGraph {
           key: String(index), needs: earlier.map { String($0) }, title: "", about: "", link: .jobs)
       })
     func cell(_ key: String) -> GraphLayout.Cell { layout.cells[key] ?? GraphLayout.Cell() }
+    // Up to five columns fit into the 600 pixels beside the editor. A column includes a gap of 40.
+    let width = min(128, 600 / min(5, 1 + (layout.cells.values.map(\.column).max() ?? 0)) - 40)
     let arrows = layout.arrows.map { arrow -> HTML in
-      let path = GraphPicture.arrow(from: cell(arrow.from), to: cell(arrow.to), width: Self.width)
+      let path = GraphPicture.arrow(from: cell(arrow.from), to: cell(arrow.to), width: width)
       return #"<g class="arrow">\#(path)</g>"#
     }
     let boxes = shown.map { index -> HTML in
       """
-      <a href="#step-\(index)" class="step\(if: invalid.contains(index), " failed")" \
-      \(GraphPicture.position(cell(String(index)), width: Self.width))>\
-      \(GraphPicture.box(title(index), about: steps[index].caption, width: Self.width))</a>
+      <a href="#\(anchor(index))" class="step\(if: invalid.contains(index), " failed")" \
+      \(GraphPicture.position(cell(String(index)), width: width))>\
+      \(GraphPicture.box(title(index), about: steps[index].caption, width: width))</a>
       """
     }
     let picture = GraphPicture.frame(
       "Graph of the flow", Array(layout.cells.values), arrows: arrows, boxes: boxes,
-      width: Self.width)
-    return #"<div id="step-graph">\#(picture)</div>"#
+      width: width)
+    return #"<div id="step-graph">\#(picture)</div>"# + rerunWarnings
+  }
+
+  private var rerunWarnings: HTML {
+    .warnings(
+      steps.indices.filter { steps[$0].isCleanup && ["", "all"].contains(steps[$0].undoesText) }.map
+      {
+        """
+        step \(title($0)) counts as undoing all steps, so running a failed flow again repeats the \
+        completed steps too: name the steps that it undoes, or none if it only reports
+        """
+      })
   }
 }

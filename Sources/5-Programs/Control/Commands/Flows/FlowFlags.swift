@@ -16,19 +16,6 @@ enum FlowFlags {
       ) { ["children": .list(try $0.flatMap(children))] },
     ]
 
-  /// Parses the value of `--target`.
-  static func target(_ text: String) throws(Problem) -> FieldValues {
-    guard let target = Target(hosts: text) else {
-      throw Problem(
-        "invalid value '\(Table.cut(text, to: 80))' for --target",
-        hint: "use all, one, or a number of hosts; to choose which hosts, use --on", status: .usage)
-    }
-    return [
-      "target.mode": .number(UInt64(target.mode.rawValue)),
-      "target.count": .number(UInt64(target.count)),
-    ]
-  }
-
   /// Gives `--wave` its form with a percentage. A wave has one size, so `--wave` and `--wave-percent`
   /// replace each other's value.
   static func adapting(wave row: FlagRow) -> FlagRow {

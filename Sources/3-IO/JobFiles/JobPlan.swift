@@ -1,31 +1,31 @@
-internal import Messages
+package import Messages
 
 /// The change that `job apply` makes to one job or schedule.
-struct DefinitionChange {
-  enum Action: String { case created, updated, unchanged, deleted }
+package struct DefinitionChange {
+  package enum Action: String { case created, updated, unchanged, deleted }
 
-  struct Difference: Hashable {
-    var path: String
+  package struct Difference: Hashable {
+    package var path: String
     /// The old and the new value. Nil stands for the default.
-    var before: String?
-    var after: String?
+    package var before: String?
+    package var after: String?
   }
 
   /// Either `job` or `schedule`.
-  let kind: String
+  package let kind: String
   /// The name of the job or schedule, such as `report` or `report/nightly`.
-  let name: String
-  private(set) var action: Action
-  private(set) var differences: [Difference]
+  package let name: String
+  package private(set) var action: Action
+  package private(set) var differences: [Difference]
 
-  init(_ kind: String, _ name: String, from old: FieldValues?, to new: FieldValues?) {
+  package init(_ kind: String, _ name: String, from old: FieldValues?, to new: FieldValues?) {
     (self.kind, self.name) = (kind, name)
     action = old == nil ? .created : new == nil ? .deleted : old == new ? .unchanged : .updated
     guard old != new, let new else {
       differences = []
       return
     }
-    let type = kind == "job" ? StatedJob.type : ScheduleOptions.type
+    let type = kind == "job" ? StatedJob.type : JobSpec.scheduleType
     differences = type.leaves.filter { $0.path != "name" && old?[$0.path] != new[$0.path] }.map {
       Difference(
         path: $0.path, before: old?[$0.path]?.text(as: $0.field.kind),
@@ -34,7 +34,7 @@ struct DefinitionChange {
   }
 
   /// Returns this change, extended by a transfer of the job to `owner`.
-  func passing(to owner: String) -> DefinitionChange {
+  package func passing(to owner: String) -> DefinitionChange {
     var change = self
     change.action = .updated
     change.differences.append(Difference(path: "owner", before: nil, after: owner))
@@ -42,14 +42,14 @@ struct DefinitionChange {
   }
 
   /// Adds that the job or schedule is enabled again.
-  mutating func enable() {
+  package mutating func enable() {
     guard action != .created, !paths.contains("enabled") else { return }
     action = .updated
     differences.append(Difference(path: "enabled", before: "false", after: nil))
   }
 
   /// Replaces the difference in one field.
-  mutating func set(_ path: String, from before: String?, to after: String) {
+  package mutating func set(_ path: String, from before: String?, to after: String) {
     let index = paths.firstIndex(of: path) ?? differences.endIndex
     differences.removeAll { $0.path == path }
     if before != after {
@@ -59,10 +59,10 @@ struct DefinitionChange {
     if action != .created { action = differences.isEmpty ? .unchanged : .updated }
   }
 
-  var paths: [String] { differences.map(\.path) }
+  package var paths: [String] { differences.map(\.path) }
 
   /// Describes the change. A dry run also shows the old and new values as a diff.
-  func lines(isDryRun: Bool) -> [String] {
+  package func lines(isDryRun: Bool) -> [String] {
     guard isDryRun, action != .unchanged else {
       let fields = action == .updated ? ": " + paths.joined(separator: ", ") : ""
       return ["\(kind) \(name) \(action.rawValue)\(fields)"]
@@ -70,12 +70,12 @@ struct DefinitionChange {
     return ["\(kind) \(name) would be \(action.rawValue)"]
       + differences.flatMap { one in
         [("-", one.before), ("+", one.after)].compactMap { sign, value in
-          value.map { "  \(sign) \(one.path): \(LogText.printable($0))" }
+          value.map { "  \(sign) \(one.path): \(PrintableText.line($0))" }
         }
       }
   }
 
-  var json: JSON {
+  package var json: JSON {
     let fields = differences.map { one in
       JSON.object(
         [("path", one.path), ("before", one.before), ("after", one.after)].compactMap { key, text in
@@ -90,30 +90,30 @@ struct DefinitionChange {
 }
 
 /// The steps that make one job in the cluster match its definition in a file.
-struct JobPlan {
-  struct ScheduleStep {
-    var change: DefinitionChange
+package struct JobPlan {
+  package struct ScheduleStep {
+    package var change: DefinitionChange
     /// The schedule to send, with the ID and version of the stored schedule if there is one.
-    var schedule: Schedule
-    var source: FileObject
+    package var schedule: Schedule
+    package var source: FileObject
     /// Whether the job's own request creates the schedule.
-    var comesWithJob = false
+    package var comesWithJob = false
   }
 
-  let source: FileObject
-  var change: DefinitionChange
-  let stored: Job?
+  package let source: FileObject
+  package var change: DefinitionChange
+  package let stored: Job?
   /// Whether a module's manifest defines the job. Such a job is updated field by field, and gets no
   /// owner.
-  let isDeclared: Bool
+  package let isDeclared: Bool
   /// The job to send.
-  private(set) var job: Job
-  private(set) var steps: [ScheduleStep] = []
+  package private(set) var job: Job
+  package private(set) var steps: [ScheduleStep] = []
   /// The job and the schedules for a request that contains both. `enabled` is as the file has it.
-  private(set) var statedJob = Job()
-  private(set) var statedSchedules: [Schedule] = []
+  package private(set) var statedJob = Job()
+  package private(set) var statedSchedules: [Schedule] = []
 
-  init(_ wanted: WantedJob, in cluster: StoredJobs) throws(Problem) {
+  package init(_ wanted: WantedJob, in cluster: StoredJobs) throws(Problem) {
     var (job, schedules) = (wanted.job, wanted.schedules)
     let storedSchedules = cluster.schedules[job.name] ?? []
     (source, stored) = (wanted.source, cluster.jobs[job.name])
@@ -181,11 +181,24 @@ struct JobPlan {
     }
   }
 
-  var changes: [DefinitionChange] { [change] + steps.map(\.change) }
-  var hasChanges: Bool { changes.contains { $0.action != .unchanged } }
+  /// Adds the file and line to the cluster's rejection of a request with these jobs and their schedules.
+  /// Returns nil if the error names none of them.
+  package static func locating(_ problem: Problem, in batch: [JobPlan]) -> Problem? {
+    let schedules = batch.flatMap(\.steps).filter { $0.change.action != .deleted }.map(\.source)
+    for (list, sources) in [("jobs", batch.map(\.source)), ("schedules", schedules)] {
+      for (index, source) in sources.enumerated()
+      where problem.field.hasPrefix("\(list)[\(index)]") {
+        return source.locating(problem, under: "\(list)[\(index)]")
+      }
+    }
+    return nil
+  }
+
+  package var changes: [DefinitionChange] { [change] + steps.map(\.change) }
+  package var hasChanges: Bool { changes.contains { $0.action != .unchanged } }
 
   /// The job and the schedules that stay disabled, although the file does not disable them.
-  var disabledAgainstFile: [String] {
+  package var disabledAgainstFile: [String] {
     let own = job.enabled == nil && stored?.enabled == false ? [change] : []
     let schedules = zip(statedSchedules, steps.suffix(statedSchedules.count))
       .filter { $0.enabled == nil && $1.schedule.enabled == false }.map(\.1.change)
@@ -196,7 +209,7 @@ struct JobPlan {
 
   /// Takes the module and the queue from the result of the cluster's dry run, because the cluster fills
   /// them in for a team.
-  mutating func useDefaults(of placed: Job) {
+  package mutating func useDefaults(of placed: Job) {
     if !placed.module.isEmpty, placed.module != job.module {
       change.set("module", from: stored?.module, to: placed.module)
     }
@@ -206,7 +219,7 @@ struct JobPlan {
   }
 
   /// Adds the changes that the cluster's dry run has reported, and that the files alone do not show.
-  mutating func add(_ fields: Set<String>, owner: String) {
+  package mutating func add(_ fields: Set<String>, owner: String) {
     if fields.contains("owner") { change = change.passing(to: owner) }
     if fields.contains("enabled") { change.enable() }
     for index in steps.indices

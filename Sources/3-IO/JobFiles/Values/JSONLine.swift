@@ -6,7 +6,7 @@ package import Units
 package enum JSONLine {
   /// Removes white space outside strings if the text has line breaks. JSON strings cannot contain
   /// any.
-  static func text(_ json: some StringProtocol) -> String {
+  package static func text(_ json: some StringProtocol) -> String {
     guard json.utf8.contains(where: { $0 == 10 || $0 == 13 }) else { return String(json) }
     var line: Bytes = []
     line.reserveCapacity(json.utf8.count)

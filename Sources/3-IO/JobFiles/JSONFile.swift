@@ -1,34 +1,10 @@
 package import Messages
 package import Units
-internal import YAML
+package import YAML
 
 /// Reads handwritten JSON, such as manifests, payloads and context files. Errors quote the faulty
 /// line.
 package enum JSONFile {
-  /// Returns the contents of a file, or nil if it does not exist.
-  static func bytes(
-    _ path: String, limit: Int, status: ExitStatus = .data
-  ) throws(Problem) -> Bytes? {
-    do throws(SmallFile.Failure) {
-      return try SmallFile.read(path, limit: limit)
-    } catch {
-      if case .missing = error { return nil }
-      throw Problem("cannot read \(path): \(error)", status: status)
-    }
-  }
-
-  /// Returns the file's text as UTF-8, or nil if the file does not exist.
-  static func text(
-    _ path: String, limit: Int, status: ExitStatus = .data
-  ) throws(Problem) -> Bytes? {
-    guard let bytes = try bytes(path, limit: limit, status: status) else { return nil }
-    do throws(TextFileDecoder.Unreadable) {
-      return try TextFileDecoder.utf8(bytes)
-    } catch {
-      throw Problem("\(path), line \(error.line): \(error.what)", hint: error.hint, status: status)
-    }
-  }
-
   package static func tree(
     _ text: Bytes, of path: String, hint: String? = nil, status: ExitStatus = .data
   ) throws(Problem) -> JSON {
@@ -67,7 +43,7 @@ package enum JSONFile {
   }
 
   /// Reports an error in a YAML file in the same form.
-  static func problem(_ error: YAMLError, in text: Bytes, of path: String) -> Problem {
+  package static func problem(_ error: YAMLError, in text: Bytes, of path: String) -> Problem {
     let (before, after) = error.position.surroundings(in: text)
     return Problem(
       "\(path), \(error.position): \(error.what)", excerpt: excerpt(before, after),
@@ -80,7 +56,7 @@ package enum JSONFile {
     let start = before.suffix(widest * 2 / 3)
     let shown = String(start + after.prefix(widest - start.count)).replacing("\t", with: " ")
     return shown.isEmpty
-      ? [] : [LogText.printable(shown), String(repeating: " ", count: start.count) + "^"]
+      ? [] : [PrintableText.line(shown), String(repeating: " ", count: start.count) + "^"]
   }
 
   /// Returns a hint if the error is a typographic quote or space, as inserted by word processors

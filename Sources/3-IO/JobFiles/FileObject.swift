@@ -1,25 +1,23 @@
-internal import Messages
-internal import Units
+package import Messages
+package import Units
 internal import YAML
 
 /// A value in a job file, together with its position for error messages.
-struct FileObject {
+package struct FileObject {
   private enum Source {
     /// The file's text with comments removed. Every value stays on its original line.
     case json(Bytes)
     case yaml(YAMLNode)
   }
 
-  let file: String
+  package let file: String
   private let source: Source
   /// The value. In a YAML file its scalars are all text, and `typed(as:)` gives them their types.
-  private(set) var json: JSON
+  package private(set) var json: JSON
   private var path: [String] = []
 
-  private static let yamlLimits = YAMLNode.Limits(values: 2_000_000, bytes: JobFile.maxBytes)
-
   /// Parses a JSON file. As in manifests, comments and trailing commas are allowed.
-  init(file: String, text: Bytes, noun: String = "job") throws(Problem) {
+  package init(file: String, text: Bytes, noun: String = "job") throws(Problem) {
     let strict = JSONComments.strict(text)
     guard strict.contains(where: { $0 > 0x20 }) else { throw Self.empty(file, noun) }
     (self.file, source) = (file, .json(strict))
@@ -31,14 +29,16 @@ struct FileObject {
   }
 
   /// Parses a JSON file, or the documents of a YAML file.
-  static func documents(file: String, text: Bytes, noun: String = "job") throws(Problem)
-    -> [FileObject]
-  {
+  package static func documents(
+    file: String, text: Bytes, noun: String = "job", maxValues: Int = 2_000_000,
+    maxBytes: Int = JobFile.maxBytes
+  ) throws(Problem) -> [FileObject] {
+    let limits = YAMLNode.Limits(values: maxValues, bytes: maxBytes)
     if FileFormat(of: text, named: file) == .json {
       return [try FileObject(file: file, text: text, noun: noun)]
     }
     let documents: [YAMLNode]
-    do { documents = try YAMLNode.documents(in: text, limits: yamlLimits) } catch {
+    do { documents = try YAMLNode.documents(in: text, limits: limits) } catch {
       throw JSONFile.problem(error, in: text, of: file)
     }
     guard !documents.isEmpty else { throw empty(file, noun) }
@@ -60,7 +60,7 @@ struct FileObject {
   private func typed(as shape: YAMLShape) -> JSON { yaml?.json(as: shape) ?? json }
 
   /// Checks a job for the mistakes that are valid YAML or JSON, and returns the warnings.
-  func checkJob() throws(Problem) -> [String] {
+  package func checkJob() throws(Problem) -> [String] {
     var warnings: [String] = []
     if let required = self["placement"]?["required"], required.json.isBlankText {
       warnings.append("\(required.place): \(StatedJob.emptyPlacement)")
@@ -75,9 +75,11 @@ struct FileObject {
   }
 
   /// Returns a member of an object, or nil if it is absent or null.
-  subscript(key: String) -> FileObject? { json[key].flatMap { $0 == .null ? nil : child(key, $0) } }
+  package subscript(key: String) -> FileObject? {
+    json[key].flatMap { $0 == .null ? nil : child(key, $0) }
+  }
 
-  func elements() throws(Problem) -> [FileObject] {
+  package func elements() throws(Problem) -> [FileObject] {
     guard let elements = json.elements else {
       throw problem(
         yaml == nil
@@ -87,21 +89,21 @@ struct FileObject {
   }
 
   /// The position of the value, such as `jobs.json, line 12`.
-  var place: String {
+  package var place: String {
     switch source {
     case .json(let text): "\(file), line \(JSONPosition(path: path, in: text).line)"
     case .yaml(let document): "\(file), line \(document.nearest(to: path).position.line)"
     }
   }
 
-  func problem(_ what: String, hint: String? = nil) -> Problem {
+  package func problem(_ what: String, hint: String? = nil) -> Problem {
     Problem("\(place): \(path.isEmpty ? "" : "\(name): ")\(what)", hint: hint, status: .data)
   }
 
   /// Adds the file and line of the offending field to an error from the cluster.
   ///
   /// - Parameter prefix: The path of this object in the request, such as `jobs[3]`.
-  func locating(_ refusal: Problem, under prefix: String) -> Problem {
+  package func locating(_ refusal: Problem, under prefix: String) -> Problem {
     guard [.data, .missing].contains(refusal.status) || !refusal.field.isEmpty else {
       return refusal
     }
@@ -130,7 +132,9 @@ struct FileObject {
   /// Reads the fields of a message, whose keys may be JSON names or proto names.
   ///
   /// - Parameter others: Keys that the caller reads itself.
-  func values(of type: MessageType, besides others: [String] = []) throws(Problem) -> FieldValues {
+  package func values(of type: MessageType, besides others: [String] = []) throws(Problem)
+    -> FieldValues
+  {
     var values = FieldValues()
     var seen: Set<String> = []
     let contentType = (self["contentType"] ?? self["content_type"])?.json.text ?? ""
@@ -192,7 +196,7 @@ struct FileObject {
       if let values = try ShortForm.values(text, forKey: key) { return values }
     } catch {
       let hint = (error as? Problem)?.hint?.replacing("--", with: "")
-      throw problem("invalid value '\(Table.cut(text, to: 80))'", hint: hint)
+      throw problem("invalid value '\(PrintableText.cut(text, to: 80))'", hint: hint)
     }
     return [path: try value(as: field.kind, isJSON: true)]
   }
@@ -247,7 +251,7 @@ struct FileObject {
     }
   }
 
-  func scalar() throws(Problem) -> String {
+  package func scalar() throws(Problem) -> String {
     switch json {
     case .string(let text), .number(let text): return text
     case .bool(let flag): return "\(flag)"
@@ -272,7 +276,7 @@ struct FileObject {
       "unknown field", hint: JobKeys.hint(forUnknown: key, among: names, nested: nested))
   }
 
-  func members() throws(Problem) -> [FileObject] {
+  package func members() throws(Problem) -> [FileObject] {
     guard case .object(let members) = json else {
       throw problem(
         yaml == nil ? "expected an object in { }" : "expected fields in the form 'key: value'")
@@ -280,7 +284,7 @@ struct FileObject {
     return members.map { child($0.key, $0.value) }
   }
 
-  var key: String { path.last ?? "" }
+  package var key: String { path.last ?? "" }
 
   /// The path of the value, such as `jobs[3].retry.delay`.
   private var name: String {

@@ -1,18 +1,19 @@
-internal import Messages
-internal import Sandbox
+package import Messages
 internal import Units
 
 /// A job as defined in a file, with the source positions for error messages.
-struct WantedJob {
-  let source: FileObject
-  var job: Job
+package struct WantedJob {
+  package let source: FileObject
+  package var job: Job
   /// The job's schedules, including the one that its `schedule` field defines.
-  var schedules: [(schedule: Schedule, source: FileObject)] = []
+  package var schedules: [(schedule: Schedule, source: FileObject)] = []
+  /// The likely mistakes in the definition, each with its position.
+  package private(set) var warnings: [String]
 
   /// - Parameter edition: The file's edition, which applies unless the job names its own.
-  init(_ source: FileObject, edition: Edition = .none) throws(Problem) {
+  package init(_ source: FileObject, edition: Edition = .none) throws(Problem) {
     self.source = source
-    Terminal.warn(try source.checkJob())
+    warnings = try source.checkJob()
     var values = try source.values(of: StatedJob.type, besides: ["schedules", "edition"])
     values["edition"] = try (source.edition() ?? edition).stored.map { .number(UInt64($0)) }
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }
@@ -27,10 +28,10 @@ struct WantedJob {
       listed.append((["cron": .text(values.text("schedule"))], cron))
     }
     for one in try source["schedules"]?.elements() ?? [] {
-      listed.append((try one.values(of: ScheduleOptions.type), one))
+      listed.append((try one.values(of: JobSpec.scheduleType), one))
     }
     values["schedule"] = nil
-    Terminal.warn(StatedJob.warnings(values).map { "\(source.place): \($0)" })
+    warnings += StatedJob.warnings(values).map { "\(source.place): \($0)" }
     do { job = try StatedJob.job(values) } catch { throw source.locating(error, under: "") }
     // As in a manifest, the key asks for approval. To the API, an empty message means the opposite.
     if source["approval"]?.json.objectMembers != nil, job.approval ?? Approval() == Approval() {
@@ -47,14 +48,14 @@ struct WantedJob {
       if job.edition != nil {
         job.deduplication = Deduplication(conflict: .keep)
       } else {
-        Terminal.warn(["\(empty.place): an empty deduplication has no effect; set its conflict"])
+        warnings.append("\(empty.place): an empty deduplication has no effect; set its conflict")
       }
     }
     for (values, source) in listed { try add(values, source) }
   }
 
   private mutating func add(_ values: FieldValues, _ source: FileObject) throws(Problem) {
-    guard Set(values.keys.map(\.topLevelField)).intersection(ScheduleOptions.timings).count == 1
+    guard Set(values.keys.map(\.topLevelField)).intersection(Timing.fields).count == 1
     else { throw source.problem("a schedule needs exactly one of cron, interval and atTime") }
     var schedule: Schedule
     do { schedule = try values.message() } catch { throw source.locating(error, under: "") }
@@ -79,34 +80,11 @@ struct WantedJob {
 }
 
 /// Reads the files of `job apply`.
-enum JobFile {
-  static let maxBytes = 64 << 20
-
-  /// - Parameter paths: Files, directories of YAML and JSON files, or `-` for standard input.
-  static func read(_ paths: [String]) throws -> [WantedJob] {
-    var all: [WantedJob] = []
-    var seen: Set<String> = []
-    // A link, or a directory inside another one, leads to the same file twice.
-    for path in try paths.flatMap(files)
-    where seen.insert(HostFiles.resolved(path) ?? path).inserted {
-      guard let text = try JSONFile.text(path, limit: maxBytes) else {
-        throw Problem("file not found: \(path)", status: .missing)
-      }
-      let name = path == "-" ? "standard input" : path
-      all += try FileObject.documents(file: name, text: text).flatMap(jobs)
-    }
-    var first: [String: FileObject] = [:]
-    for wanted in all {
-      guard let earlier = first.updateValue(wanted.source, forKey: wanted.job.name) else {
-        continue
-      }
-      throw wanted.source.problem("job \(wanted.job.name) is already defined at \(earlier.place)")
-    }
-    return all
-  }
+package enum JobFile {
+  package static let maxBytes = 64 << 20
 
   /// Accepts `{"jobs": […]}`, a list of jobs, or a single job.
-  static func jobs(in root: FileObject) throws -> [WantedJob] {
+  package static func jobs(in root: FileObject) throws -> [WantedJob] {
     if root.json.elements != nil { return try root.elements().map { try WantedJob($0) } }
     if root["capabilities"] != nil {
       throw root.problem(
@@ -128,16 +106,6 @@ enum JobFile {
     let edition = try root.edition() ?? .none
     return try list.elements().map { try WantedJob($0, edition: edition) }
   }
-
-  private static func files(at path: String) throws -> [String] {
-    guard path != "-", HostFiles.isDirectory(path) else { return [path] }
-    let folder = try JobFolder(path)
-    for note in folder.notes { Terminal.printError(note) }
-    guard !folder.files.isEmpty else {
-      throw Problem("\(path) contains no .yaml, .yml or .json files", status: .missing)
-    }
-    return folder.files
-  }
 }
 
 extension FileObject {
@@ -145,6 +113,7 @@ extension FileObject {
     guard let member = self["edition"] else { return nil }
     let text = try member.scalar()
     if let edition = Edition(text: text) { return edition }
-    throw member.problem("unknown edition '\(Table.cut(text, to: 40))'", hint: Edition.advice)
+    throw member.problem(
+      "unknown edition '\(PrintableText.cut(text, to: 40))'", hint: Edition.advice)
   }
 }

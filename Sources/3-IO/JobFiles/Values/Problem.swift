@@ -2,7 +2,7 @@
 package struct Problem: Error, Hashable {
   package var message: String
   /// Lines that show where the mistake is, such as an expression with a caret under it.
-  var excerpt: [String] = []
+  package var excerpt: [String] = []
   package var hint: String?
   /// The server's error code, such as `INVALID_ARGUMENT, CRON_OUT_OF_RANGE`. Empty for a local
   /// error.
@@ -11,16 +11,16 @@ package struct Problem: Error, Hashable {
   /// The path of the rejected request field, or empty if the error names none.
   package var field = ""
   /// For a rejected filter: the position of the mistake, in Unicode scalars from 1.
-  var filterPosition: Int?
+  package var filterPosition: Int?
   /// The name of the job that does not exist, if that is the error.
-  var unknownJob: String?
+  package var unknownJob: String?
   /// The new name of a job, if an apply was rejected for using its old name.
-  var renamedTo: String?
+  package var renamedTo: String?
   /// Whether a retry may succeed, at another node or a moment later.
-  var isTransient = false
+  package var isTransient = false
 
   /// Whether the call may have taken effect even though no response arrived.
-  var isUnanswered: Bool { isTransient || code.hasPrefix("DEADLINE_EXCEEDED") }
+  package var isUnanswered: Bool { isTransient || code.hasPrefix("DEADLINE_EXCEEDED") }
 
   package init(
     _ message: String, excerpt: [String] = [], hint: String? = nil, code: String = "",
@@ -34,14 +34,14 @@ package struct Problem: Error, Hashable {
   }
 
   /// Returns an error that gets suggestions of similar job names, unless it has a hint.
-  static func noJob(_ name: String, _ message: String, hint: String? = nil) -> Problem {
+  package static func noJob(_ name: String, _ message: String, hint: String? = nil) -> Problem {
     var problem = Problem(message, hint: hint, status: .missing)
     problem.unknownJob = name
     return problem
   }
 
   /// Rejects a limit below 1, because a page size of 0 would let the server choose.
-  static func check(rows limit: Int) throws {
+  package static func check(rows limit: Int) throws {
     guard limit < 1 else { return }
     throw Problem("invalid limit \(limit)", hint: "-n must be at least 1", status: .usage)
   }

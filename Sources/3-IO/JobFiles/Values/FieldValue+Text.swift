@@ -1,4 +1,3 @@
-internal import APISchema
 internal import Messages
 internal import Units
 
@@ -9,7 +8,8 @@ extension FieldValue {
   /// - Parameter name: the flag or field to name in an error.
   package init(_ text: String, as kind: Kind, for name: String) throws(Problem) {
     func wrong(_ what: String, _ hint: String) -> Problem {
-      Problem("\(name): invalid \(what) '\(Table.cut(text, to: 80))'", hint: hint, status: .usage)
+      Problem(
+        "\(name): invalid \(what) '\(PrintableText.cut(text, to: 80))'", hint: hint, status: .usage)
     }
     switch kind {
     case .bool:
@@ -51,7 +51,7 @@ extension FieldValue {
   }
 
   /// Parses the values of a field that takes a list of texts, numbers or choices.
-  init(_ texts: [String], as kind: Kind, for name: String) throws(Problem) {
+  package init(_ texts: [String], as kind: Kind, for name: String) throws(Problem) {
     if kind == .numbers {
       let one = Kind.number(max: UInt64(Int32.max))
       self = .texts(
@@ -69,7 +69,7 @@ extension FieldValue {
   }
 
   /// Returns `buffer-one` for `BUFFER_ONE`.
-  static func word(_ name: String) -> String { name.lowercased().replacing("_", with: "-") }
+  package static func word(_ name: String) -> String { name.lowercased().replacing("_", with: "-") }
 
   package func text(as kind: Kind) -> String {
     switch (self, kind) {
@@ -82,7 +82,7 @@ extension FieldValue {
     case (.texts(let texts), _): texts.joined(separator: " ")
     case (.bytes(let bytes), _): JSONLine.payload(bytes)
     case (.duration(let duration), _): DurationText.exact(duration)
-    case (.time(let time), _): TimeText.utc(time)
+    case (.time(let time), _): time.description.replacing(".000000Z", with: "Z")
     case (.labels(let labels), _): labels.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
     case (.list(let items), .list(SecretReference.typeName)):
       items.compactMap { try? $0.message(SecretReference.self).text }.joined(separator: " ")
@@ -95,52 +95,6 @@ extension FieldValue {
       }.joined(separator: " ")
     case (.list, _): ""
     }
-  }
-}
-
-extension FieldValues {
-  /// Returns an aligned line for each field that has a value, such as `max retry delay  1m`.
-  func lines(
-    of type: MessageType, except shown: Set<String>,
-    adding more: KeyValuePairs<String, String> = [:]
-  ) -> [String] {
-    // Only the fields of a job have labels that are clear without their parents. A consumer shares some.
-    let infos =
-      type.name == Job.typeName
-      ? FieldInfo.job : FieldInfo.all(of: type.name).filter { $0.path.isOrIsIn("backoff") }
-    var rows = type.leaves.compactMap { leaf -> (label: String, text: String)? in
-      guard !shown.contains(leaf.path), let value = self[leaf.path] else { return nil }
-      let info = infos.first { $0.path == leaf.path && $0.isEditable }
-      let label = Self.label(
-        of: leaf, declared: info?.label)
-      switch value {
-      case .number(let number) where leaf.path.hasSuffix("_permille"):
-        return (label, Thousandths.text(number))
-      case .number(let number) where leaf.field.kind == .bool:
-        return (label, number == 0 ? "no" : "yes")
-      default: return (label, value.text(as: leaf.field.kind))
-      }
-    }
-    for (label, text) in more where !text.isEmpty { rows.append((label, text)) }
-    let width = rows.map(\.label.count).max() ?? 0
-    return rows.map { FieldLine.text($0.label, $0.text, width: width + 2) }
-  }
-
-  /// Returns the field's label from `proto/` in lower case, or else the words of its path.
-  private static func label(of leaf: MessageType.Leaf, declared: String?) -> String {
-    switch leaf.field.name {
-    case "cpu_permille": return "CPU"
-    case "multiplier_permille": return "backoff multiplier"
-    case "reenter": return "max reentries"
-    case "consumers_win": return "keep for consumers"
-    default: break
-    }
-    guard let declared else {
-      let words = leaf.path.split { $0 == "." || $0 == "_" }
-      return words.map { $0 == "bytes" ? "size" : $0 }.joined(separator: " ")
-    }
-    let isAcronym = declared.dropFirst().first?.isUppercase == true
-    return isAcronym ? declared : declared.prefix(1).lowercased() + declared.dropFirst()
   }
 }
 

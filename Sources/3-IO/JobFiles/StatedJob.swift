@@ -4,17 +4,17 @@ internal import Units
 /// Converts between a job and the settings that a user gives for it. They differ in one rule: in
 /// the API, a retry policy with any backoff field has no jitter unless it sets one, whereas a user
 /// who sets only a delay keeps the default jitter.
-enum StatedJob {
-  static let type = MessageType(Job.self)
+package enum StatedJob {
+  package static let type = MessageType(Job.self)
 
-  static let waits = ["retry.backoff", "retry.delay", "retry.max_delay", jitter]
+  package static let waits = ["retry.backoff", "retry.delay", "retry.max_delay", jitter]
   private static let jitter = "retry.jitter_percent"
 
-  static let emptyPlacement =
+  package static let emptyPlacement =
     "placement.required is empty, so the job may run on any host; give it a value, or remove the key"
 
   /// The state machine's defaults. `StatedJobTests` checks that they agree.
-  static let defaults: FieldValues = {
+  package static let defaults: FieldValues = {
     var job = Job(enabled: true, queue: "default", priority: 5)
     job.retry = RetryPolicy(
       retries: 3, backoff: .exponential, delay: .seconds(1), maxDelay: .minutes(5),
@@ -30,7 +30,7 @@ enum StatedJob {
   }()
 
   /// Returns the values that differ from the defaults.
-  static func values(of job: Job) -> FieldValues {
+  package static func values(of job: Job) -> FieldValues {
     var values = FieldValues(of: job)
     if waits.contains(where: { values[$0] != nil }), values[jitter] == nil {
       values[jitter] = .number(0)
@@ -39,7 +39,7 @@ enum StatedJob {
     return values.filter { usual[$0.key] != $0.value }
   }
 
-  static func job(_ stated: FieldValues) throws(Problem) -> Job {
+  package static func job(_ stated: FieldValues) throws(Problem) -> Job {
     var values = stated
     if waits.contains(where: { values[$0] != nil }) {
       values[jitter] = values[jitter] ?? defaults[jitter]
@@ -53,7 +53,7 @@ enum StatedJob {
 
   /// Warns about `--no-network` without a sandbox. The cluster cannot, because `false` looks like
   /// an absent field.
-  static func warnings(_ stated: FieldValues) -> [String] {
+  package static func warnings(_ stated: FieldValues) -> [String] {
     let isSandboxed = stated["isolation"] == .number(UInt64(Isolation.Mode.sandbox.rawValue))
     guard stated["resources.network"] == .number(0), !isSandboxed else { return [] }
     return [
@@ -63,24 +63,7 @@ enum StatedJob {
 
   /// Returns the update mask for `paths`. The backoff fields depend on each other, so they are
   /// updated together.
-  static func mask(for paths: [String]) -> [String] {
+  package static func mask(for paths: [String]) -> [String] {
     paths.contains(where: waits.contains) ? paths + waits.filter { !paths.contains($0) } : paths
-  }
-}
-
-extension Cluster {
-  /// Updates a job from a request that contains all its values. A cluster older than release 0.3.0
-  /// accepts few nested paths, so the request is then repeated with the top-level fields.
-  package func update(_ request: UpdateJobRequest) async throws -> Job {
-    do {
-      return try await write(Methods.JobService.updateJob, request)
-    } catch let problem as Problem
-      where problem.field == "update_mask"
-      && request.updateMask.contains(where: { $0.contains(".") })
-    {
-      var whole = request
-      whole.updateMask = Set(request.updateMask.map(\.topLevelField)).sorted()
-      return try await write(Methods.JobService.updateJob, whole)
-    }
   }
 }

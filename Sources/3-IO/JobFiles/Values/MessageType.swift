@@ -23,13 +23,13 @@ package struct MessageType: Sendable {
     }
 
     package struct Choice: Hashable, Sendable {
-      var name: String
-      var number: UInt64
+      package var name: String
+      package var number: UInt64
     }
 
-    var name: String
-    var jsonName: String
-    var number: Int
+    package var name: String
+    package var jsonName: String
+    package var number: Int
     package var kind: Kind
     /// The index of the field's `oneof`. Such a field distinguishes zero from absent.
     package var oneof: Int?
@@ -43,14 +43,14 @@ package struct MessageType: Sendable {
   }
 
   /// The fields that are supported and not output-only.
-  private(set) var fields: [Field] = []
-  let name: String
+  package private(set) var fields: [Field] = []
+  package let name: String
   /// Maps both names of each remaining field to whether it is output-only.
   private(set) var unwritable: [String: Bool] = [:]
 
   package init(_ message: (some WireMessage).Type) { self.init(named: message.typeName) }
 
-  init(named name: String) {
+  package init(named name: String) {
     guard let index = Schema.api.index(of: name) else {
       preconditionFailure("unknown message \(name)")
     }
@@ -88,7 +88,7 @@ package struct MessageType: Sendable {
   }
 
   /// Returns the field at a path, or nil if a request cannot set it.
-  subscript(path: String) -> Field? {
+  package subscript(path: String) -> Field? {
     let parts = path.split(separator: ".", maxSplits: 1)
     let first = String(parts.first ?? "")
     guard let field = fields.first(where: { $0.name == first }) else { return nil }

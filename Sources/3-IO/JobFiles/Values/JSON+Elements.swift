@@ -1,7 +1,7 @@
 package import Messages
 
 extension JSON {
-  var isBlankText: Bool { text?.allSatisfy(\.isWhitespace) == true }
+  package var isBlankText: Bool { text?.allSatisfy(\.isWhitespace) == true }
 
   /// The elements of an array, or nil for any other value.
   package var elements: [JSON]? {

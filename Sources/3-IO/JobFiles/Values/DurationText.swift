@@ -1,68 +1,34 @@
-internal import Messages
 package import Units
 
 /// A point in time as the user typed it.
-package enum Moment: Hashable {
+package enum Moment: Hashable, Sendable {
   case instant(Instant)
   /// A wall clock time, stored as if it were UTC. The actual instant depends on a time zone.
   case wall(Instant)
-
-  /// The instant in this machine's time zone, which tables also use.
-  package var local: Instant {
-    switch self {
-    case .instant(let time): time
-    case .wall(let time): TimeText.instant(wall: time)
-    }
-  }
-
-  /// Returns the instant in a time zone, using the cluster's zone data; an empty zone means UTC. As
-  /// in schedules, a time that daylight saving skips becomes the instant right after the gap, and a
-  /// time that occurs twice means its first occurrence.
-  func resolved(in zone: String, on cluster: Cluster) async throws -> Instant {
-    guard case .wall(let wall) = self else { return local }
-    if zone.isEmpty || zone == "UTC" { return wall }
-    // To use the cluster's zone data, preview a schedule that runs once a year at that time.
-    let clock = wall.description
-    let fields = clock.split { "-T:.Z".contains($0) }.compactMap { Int($0) }
-    let cron = "\(fields[5]) \(fields[4]) \(fields[3]) \(fields[2]) \(fields[1]) ?"
-    var schedule = Schedule(zone: zone)
-    schedule.timing = .cron(cron)
-    let preview: PreviewScheduleResponse = try await cluster.read(
-      Methods.ScheduleService.previewSchedule,
-      PreviewScheduleRequest(definition: schedule, afterTime: wall - .hours(48), count: 1))
-    guard let item = preview.items.first, let due = item.dueTime, due < wall + .hours(48) else {
-      throw Problem(
-        "cannot convert \(clock.prefix(16)) to a time in \(zone)",
-        hint: "add an offset, such as 02:30+01:00",
-        status: .usage)
-    }
-    if !item.note.isEmpty { Terminal.printError("\(clock.prefix(10)), \(zone): \(item.note)") }
-    return due + .microseconds(wall.microseconds - wall.seconds * 1_000_000)
-  }
 }
 
 /// Parses the durations and times that users type.
-enum DurationText {
+package enum DurationText {
   /// Parses `250ms`, `10s`, `5m`, `24h`, `7d`, and sums such as `1h30m`. Returns nil for anything
   /// else.
-  static func parse(_ text: String) -> TimeSpan? { TimeSpan(text: text) }
+  package static func parse(_ text: String) -> TimeSpan? { TimeSpan(text: text) }
 
   /// - Parameter flag: the flag or field to name in an error.
-  static func read(_ text: String, _ flag: String) throws(Problem) -> TimeSpan {
+  package static func read(_ text: String, _ flag: String) throws(Problem) -> TimeSpan {
     guard let duration = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
       throw Problem(
-        "\(flag): invalid duration '\(Table.cut(text, to: 80))'",
+        "\(flag): invalid duration '\(PrintableText.cut(text, to: 80))'",
         hint: "use a whole number and a unit, such as 90s, 5m, 1h30m or 7d", status: .usage)
     }
     return duration
   }
 
   /// Formats a duration without rounding, such as `1h30m`, so that `parse` can read it back.
-  static func exact(_ duration: TimeSpan) -> String { duration.exactText }
+  package static func exact(_ duration: TimeSpan) -> String { duration.exactText }
 
   /// Parses `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a
   /// duration before `now` such as `24h`. Returns nil for anything else.
-  static func moment(_ text: String, now: Instant) -> Moment? {
+  package static func moment(_ text: String, now: Instant) -> Moment? {
     if let duration = parse(text) { return .instant(now - duration) }
     var rest = Substring(text)
     func number(_ width: Int) -> Int64? {

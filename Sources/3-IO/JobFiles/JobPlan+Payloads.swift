@@ -2,21 +2,21 @@ internal import JSONSchema
 internal import Messages
 
 extension JobPlan.ScheduleStep {
-  static let payloadPaths: Set<String> = ["payload", "content_type"]
+  package static let payloadPaths: Set<String> = ["payload", "content_type"]
 
   /// Whether the step deletes or replaces a stored payload.
-  var discardsPayload: Bool {
+  package var discardsPayload: Bool {
     change.action == .deleted
       || change.action == .updated && !Self.payloadPaths.isDisjoint(with: change.paths)
   }
 }
 
 extension JobPlan {
-  var changesSchema: Bool { change.paths.contains("payload_schema") }
+  package var changesSchema: Bool { change.paths.contains("payload_schema") }
 
   /// Validates the payloads of the file's schedules against the file's schema, which the cluster
   /// cannot do before it has that schema. The cluster reports an invalid schema itself.
-  func checkPayloads() throws(Problem) {
+  package func checkPayloads() throws(Problem) {
     guard changesSchema, let schema = try? Schema(parsing: job.payloadSchema)
     else { return }
     let parameters = job.parameters.map { ParameterSchema($0, schema) }
@@ -32,7 +32,7 @@ extension JobPlan {
   }
 
   /// The schedules whose stored payloads do not have to match the job's new schema.
-  var outdatedSchedules: [String] {
+  package var outdatedSchedules: [String] {
     guard changesSchema, !job.payloadSchema.isEmpty else { return [] }
     return steps.filter(\.discardsPayload).map(\.change.name)
   }

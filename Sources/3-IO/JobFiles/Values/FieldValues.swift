@@ -35,12 +35,12 @@ extension FieldValues {
     }
   }
 
-  func text(_ path: String) -> String {
+  package func text(_ path: String) -> String {
     if case .text(let text)? = self[path] { text } else { "" }
   }
 
   /// Whether the content type says that the payload is JSON.
-  var hasJSONPayload: Bool { ["", "application/json"].contains(text("content_type")) }
+  package var hasJSONPayload: Bool { ["", "application/json"].contains(text("content_type")) }
 
   private init(_ wire: WireView, _ type: MessageType) {
     self.init()

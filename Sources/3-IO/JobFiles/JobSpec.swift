@@ -1,19 +1,22 @@
-internal import Messages
-internal import Units
+package import Messages
+package import Units
+internal import YAML
 
 /// A job and its schedules in the form of a job file. Defaults are removed, so that two specs with
 /// the same behaviour are equal.
-struct JobSpec: Hashable {
+package struct JobSpec: Hashable, Sendable {
+  package static let scheduleType = MessageType(Schedule.self)
+
   /// The job's fields. They never include `schedule`, and include `zone` only if no schedule is
   /// named `default`.
-  var job: FieldValues
+  package var job: FieldValues
   /// The fields of each schedule except `job`, sorted by schedule name.
-  var schedules: [FieldValues]
+  package var schedules: [FieldValues]
 
-  var name: String { job.text("name") }
+  package var name: String { job.text("name") }
 
   /// - Parameter settings: The cluster's settings, which supply two of a new schedule's defaults.
-  init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
+  package init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
     job = JobSpec.plain(StatedJob.values(of: message))
     job["schedule"] = nil
     // Unlike the API, a file with an edition reads a missing mode as many hosts.
@@ -32,7 +35,9 @@ struct JobSpec: Hashable {
     }
   }
 
-  subscript(schedule name: String) -> FieldValues? { schedules.first { $0.text("name") == name } }
+  package subscript(schedule name: String) -> FieldValues? {
+    schedules.first { $0.text("name") == name }
+  }
 
   /// Removes differences that have no effect: spacing in JSON, and zero durations that mean "none".
   private static func plain(_ values: FieldValues) -> FieldValues {
@@ -48,8 +53,24 @@ struct JobSpec: Hashable {
     return plain
   }
 
+  /// Returns the job as a member of a file's list `jobs`.
+  package func json() throws(Problem) -> JSON {
+    do {
+      return try JSON(parsing: JobSpec.file(of: [self]))["jobs"]?.elements?.first ?? .null
+    } catch {
+      throw Problem(
+        "job \(name) cannot be exported as YAML: \(error.what)",
+        hint: "correct the job's config or payloads, or export it as JSON", status: .data)
+    }
+  }
+
+  package static func yaml(of specs: [JobSpec]) throws(Problem) -> Bytes {
+    let jobs = try specs.map { spec throws(Problem) in try spec.json() }
+    return Bytes(YAMLText.file(.object([JSON.Member("jobs", .array(jobs))])).utf8)
+  }
+
   /// Returns the contents of a file that `job apply` can read.
-  static func file(of specs: [JobSpec]) -> Bytes {
+  package static func file(of specs: [JobSpec]) -> Bytes {
     var writer = JSONWriter()
     writer.beginObject()
     writer.key("jobs")
@@ -64,7 +85,7 @@ struct JobSpec: Hashable {
           // Write UTC explicitly, because a schedule without a zone would inherit the job's.
           if spec.job["zone"] != nil, schedule["zone"] == nil { schedule["zone"] = .text("UTC") }
           writer.beginObject()
-          write(schedule, ScheduleOptions.type, to: &writer)
+          write(schedule, JobSpec.scheduleType, to: &writer)
           writer.endObject()
         }
         writer.endArray()

@@ -1,26 +1,8 @@
 package import Messages
 
-/// Jobs and schedules as they are stored in the cluster.
-struct StoredJobs {
-  var jobs: [String: Job] = [:]
-  /// The schedules, keyed by job name.
-  var schedules: [String: [Schedule]] = [:]
-  /// The names of the jobs that a module's manifest defines.
-  var declared: Set<String> = []
-  /// The event pattern of each listener that a manifest defines.
-  var events: [String: String] = [:]
-  var settings = Settings()
-
+extension StoredJobs {
   /// Up to this many jobs are read one by one, instead of listing all.
   private static let maxSingleReads = 20
-
-  func spec(of job: Job) -> JobSpec { JobSpec(job, schedules[job.name] ?? [], settings) }
-
-  /// Returns the owner's jobs that are not among `names`, even if they cannot be deleted now.
-  func surplus(of owner: String, besides names: Set<String>) -> [Job] {
-    jobs.values.filter { $0.owner == owner && !names.contains($0.name) && !$0.isDeleted }
-      .sorted { $0.name < $1.name }
-  }
 
   /// - Parameter names: The jobs to read, or nil for all. Jobs that do not exist are omitted.
   static func read(_ names: [String]?, on cluster: Cluster) async throws -> StoredJobs {
@@ -79,5 +61,20 @@ extension Cluster {
 
   package func settings() async throws -> Settings {
     try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
+  }
+
+  /// Updates a job from a request that contains all its values. A cluster older than release 0.3.0
+  /// accepts few nested paths, so the request is then repeated with the top-level fields.
+  package func update(_ request: UpdateJobRequest) async throws -> Job {
+    do {
+      return try await write(Methods.JobService.updateJob, request)
+    } catch let problem as Problem
+      where problem.field == "update_mask"
+      && request.updateMask.contains(where: { $0.contains(".") })
+    {
+      var whole = request
+      whole.updateMask = Set(request.updateMask.map(\.topLevelField)).sorted()
+      return try await write(Methods.JobService.updateJob, whole)
+    }
   }
 }
