@@ -1386,7 +1386,7 @@ public struct ListExecutionsResponse: WireMessage {
   public var nextPageToken: String = ""
   /// The number of executions that are WAITING, that are RUNNING, and that have ended in each final
   /// state. The counts cover the selected job, or else the whole cluster. If the cluster's WAITING
-  /// includes flows of steps, hosts or items that are in progress, RUNNING_FLOWS is their number.
+  /// includes flows of steps, hosts, items or children that are in progress, RUNNING_FLOWS is their number.
   public var counts: [Count] = []
   /// Set if the search stopped before it had filled the page.
   public var note: ListNote?

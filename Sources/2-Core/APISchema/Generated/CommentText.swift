@@ -1625,7 +1625,7 @@ extension Comments {
     carillon.v1.ListExecutionsRequest.queue Lists only the executions in this queue.
     carillon.v1.ListExecutionsRequest.schedule Lists only the executions of this schedule, given by name, `job/name` or ID.
     carillon.v1.ListExecutionsRequest.state Lists only the executions in this state.
-    carillon.v1.ListExecutionsResponse.counts The number of executions that are WAITING, that are RUNNING, and that have ended in each final state. The counts cover the selected job, or else the whole cluster. If the cluster's WAITING includes flows of steps, hosts or items that are in progress, RUNNING_FLOWS is their number.
+    carillon.v1.ListExecutionsResponse.counts The number of executions that are WAITING, that are RUNNING, and that have ended in each final state. The counts cover the selected job, or else the whole cluster. If the cluster's WAITING includes flows of steps, hosts, items or children that are in progress, RUNNING_FLOWS is their number.
     carillon.v1.ListExecutionsResponse.executions The executions in this page.
     carillon.v1.ListExecutionsResponse.next_page_token The token for the next page. It is empty on the last page.
     carillon.v1.ListExecutionsResponse.note Set if the search stopped before it had filled the page.

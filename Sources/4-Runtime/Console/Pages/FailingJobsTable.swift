@@ -48,7 +48,7 @@ struct FailingJobsTable {
 
   init(_ context: RequestContext) async throws {
     (self.context, chosen) = (context, Group(rawValue: context.input["only"]))
-    var listed = Set<String>()
+    var (listed, rows) = (Set<String>(), [(key: String, job: JobSummary)]())
     for group in Group.allCases {
       // Each call scans all jobs, so the counts from the first call decide which other calls are
       // needed.
@@ -65,8 +65,14 @@ struct FailingJobsTable {
       sizes.append((group, jobs.count, group.total(in: summary)))
       // A job with several problems is in several groups, but gets only one row.
       for job in jobs where isShown && listed.insert(job.name).inserted {
-        table.add("\(group.rawValue) \(job.name)", try await row(job))
+        rows.append(("\(group.rawValue) \(job.name)", job))
       }
+    }
+    let notes = try await IncidentPages.acknowledgements(jobs: rows.map(\.job.name), context)
+    for (key, job) in rows {
+      var cells = try await row(job)
+      cells[3] += notes["job/\(job.name)"].map { #"<p class="hint">\#($0)</p>"# } ?? ""
+      table.add(key, cells)
     }
   }
 
