@@ -42,7 +42,8 @@ import Units
       in: "<b> 'clusterctl job update JOB --on HOST' or 'clusterctl job enable a'")
     #expect(
       String(decoding: html.bytes, as: UTF8.self)
-        == #"&lt;b&gt; <code>clusterctl job update JOB --on HOST</code> or <a href="/jobs/a/enable">Enable…</a>"#
+        == #"&lt;b&gt; <code>clusterctl job update JOB --on HOST</code> or "#
+        + #"<a href="/jobs/a/enable">Enable</a>"#
     )
   }
 }

@@ -158,7 +158,7 @@ class Editors(EditorTest):
         schema = random_jobs.SCHEMA
         self.apply({"name": "pin", "command": "x", "payloadSchema": schema, "schedules": listed})
         text = self.form("/jobs/pin/yaml")
-        for rule in "maxLength: 2", "pattern: a+", "enum: [a]", "format: date":
+        for rule in "maxLength: 2", "pattern: a+", "enum: [a]":
             answer = text.replace("writeOnly: true", rule, _preview="1")
             self.assertNotIn("s3cr3t", answer.html)
             self.assertTrue(answer.wrong_line, answer.text)

@@ -148,7 +148,7 @@ class FirstHour(ConsoleTest):
             "/queues/sync/resume": ["1 waiting execution can start"],
             "/schedules/sync/default/pause": [f"{runs} will be skipped"],
             "/schedules/sync/default/resume": ["03:00"],
-            "/schedules/sync/default/trigger": ["0 active runs", "absent"],
+            "/schedules/sync/default/trigger": ["A run is already in progress", "absent"],
             "/freezes/-/new": ["2 waiting executions will not start"],
         }
         for path, texts in plans.items():

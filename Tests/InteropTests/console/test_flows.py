@@ -111,6 +111,7 @@ class Flows(ConsoleTest):
 
         self.press("Edit…")
         self.assertNotIn("s3cr3t8", self.page.content())
+        self.unfold("Description, queue and retries")
         self.fill({"Description": "Makes thumbnails"})
         self.press("Save", "Edit…")
         self.assertEqual(self.site.get("/jobs/thumbnails")["steps"], stored)

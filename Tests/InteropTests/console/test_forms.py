@@ -40,7 +40,7 @@ class Forms(EstateTest):
     def export(self, job):
         self.open(f"/jobs/{job}")
         with self.page.expect_download() as download:
-            self.control("Export").click()
+            self.action("Export").click()
         return download.value.path().read_text()
 
     def test_from_nothing_to_a_scheduled_command(self):

@@ -95,6 +95,7 @@ class Jobs(ConsoleTest):
         for path in ("/jobs/vault", f"/executions/{done}", f"/executions/{done}/requeue"):
             self.open(path)
             self.assertNotIn("s3cr3t7", self.page.content())
+        self.unfold("Change the values")
         self.fill({"Payload": '{"pin": "***", "n": 2}'})
         self.press("Run again")
         requeued = self.site.get(f"/executions/{self.last_name}")
@@ -172,6 +173,7 @@ class Jobs(ConsoleTest):
         failed = self.site.enqueue("export", "FAILED", payload={"rows": 412, "to": "/export"})
         self.open(f"/executions/{failed}")
         self.press("Run again…")
+        self.unfold("Change the values")
         self.fill({"Payload": self.field("Payload").input_value().replace("/export", "/spare")})
         expect(self.main.locator("del")).to_have_text([re.compile('"to": "/export"')])
         expect(self.main.locator("ins")).to_have_text([re.compile('"to": "/spare"')])

@@ -187,6 +187,7 @@ class TickedJobs(ConsoleTest):
         self.assertIn(f"{rows} unhealthy job", status)
         self.press("Run failed parts again…", within=row)
         self.sees("it did not complete", within=self.row("valve"))
+        self.unfold("Change the values")
         self.fill({"Payload": '"freed"'})
         self.sees("the payload has changed", within=self.row("drain"))
         self.fill({"Payload": '"\\u006aammed"\n'})

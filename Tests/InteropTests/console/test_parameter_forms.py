@@ -28,6 +28,7 @@ class ParameterForms(ConsoleTest):
         self.site.wait(self.last_name, "COMPLETED")
         self.open(f"/executions/{self.last_name}/requeue")
         expect(self.field("text")).to_have_value("one\ntwo")
+        self.unfold("Change the values")
         self.fill({"text": "three"})
         with self.page.expect_navigation():
             self.field("text").press("Enter")

@@ -75,8 +75,8 @@ class Repair(ConsoleTest):
     def test_the_advised_command_repeats_the_values_of_the_failed_run(self):
         self.create("bill", command="false")
         self.site.enqueue("bill", "FAILED", payload={"site": "b"})
-        advice = self.site.get("/jobs/bill")["health"]["nextStep"]
-        again = self.site.ctl(*advice.split("'")[-2].split()[1:], "-o", "name").strip()
+        advice = self.site.get("/jobs/bill")["health"]["nextCommand"]
+        again = self.site.ctl(*advice.split()[1:], "-o", "name").strip()
         self.assertEqual(self.site.wait(again, "FAILED").get("payload"), {"site": "b"})
 
     def test_the_plan_says_when_hosts_are_selected(self):

@@ -121,10 +121,10 @@ class Alerts(Surfaces, unittest.TestCase):
                 self.assertIn(subject, findings[check]["finding"])
 
     def assert_advice(self, subject, markup):
-        """The console words the next step for its own buttons, where the API names commands."""
+        """The console shows links where the API names commands."""
         advice = re.search('next-step">(.+?)</p>', markup)[1]
         self.assertNotIn("clusterctl", advice)
-        known = {"broken": "run the job again", "placed": "another host", "hangs": "Cancel the run"}
+        known = {"broken": "/requeue", "placed": "another host", "hangs": "/cancel"}
         if subject in known:
             self.assertIn(known[subject], advice)
 

@@ -437,7 +437,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   .bar:has(#search:focus) nav { display: none }
   .bar [role=search]:focus-within { flex: 1 }
   #search { width: 100% }
-  .context { padding-top: 4px }
+  .context { padding-top: 4px; row-gap: 0 }
   .health > .muted { display: none }
 }
 
@@ -1004,10 +1004,8 @@ html { scroll-padding-bottom: 96px }
 .form .fields > details[open] { padding-bottom: 16px }
 .fields > details > summary { width: auto; padding: 8px 0; font-weight: 400 }
 .fields > details[open] > summary { font-weight: 600 }
-.form.split > .actions {
-  position: sticky; bottom: 0; padding: 12px 0; border-top: 1px solid var(--line);
-  background: var(--canvas);
-}
+.form.split > .actions { padding: 8px 0; border-top: 1px solid var(--line); background: var(--canvas) }
+.form .preview > section:first-child { margin-top: 0 }
 .form.split .command { border: 1px solid var(--line); background: var(--page) }
 .form .preview .callout { margin-bottom: 8px }
 textarea[rows="1"] { field-sizing: content; max-height: 50vh; font: inherit }
@@ -1030,6 +1028,8 @@ textarea[rows="1"] { field-sizing: content; max-height: 50vh; font: inherit }
   .form.split { grid-template-columns: minmax(0, 4fr) minmax(0, 3fr) }
   .form.split > :not(.fields, #derived) { grid-column: 1 / -1 }
   .form.split > #derived { position: sticky; top: 16px }
+  /* On a phone, the preview is below the fields, and the button must not come before its end. */
+  .form.split > .actions { position: sticky; bottom: 0 }
   [id^=settings-] table { table-layout: fixed }
   #handlers .wide { width: auto }
 }

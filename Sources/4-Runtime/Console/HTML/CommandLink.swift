@@ -67,7 +67,7 @@ extension HTML {
     var (html, rest) = (HTML(), text.startIndex)
     for match in text.matches(of: #/'(clusterctl [^']+)'/#) {
       let link = CommandLink(String(match.1)).flatMap { one in
-        label(one).map { HTML.link($0, one.target) }
+        label(one).map { HTML.link($0.replacing("…", with: ""), one.target) }
       }
       html += withTimes(text[rest..<match.range.lowerBound]) + (link ?? .code(String(match.1)))
       rest = match.range.upperBound

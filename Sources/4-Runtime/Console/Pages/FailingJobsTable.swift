@@ -111,10 +111,7 @@ struct FailingJobsTable {
       return try await failed(job)
     }
     let execution = try await context.executionIfStored(health.execution)
-    // The message about a missing worker already says why the execution is waiting.
-    let waiting = health.reason == .noWorker ? nil : execution?.waiting
     let details = HTML.line(
-      waiting.map { .text(DisplayName.of($0.reason.word)) },
       job.failingSince == nil ? nil : Badge.html("FAILING", .failed),
       job.waiting > 1 ? job.liveCounts : nil,
       job.deadLetterLink)

@@ -5,8 +5,8 @@ import Units
 /// release. The first command of a next step is what the console offers as its main button, so it must be
 /// safe to run without reading further.
 extension JobHealth {
-  /// Sets `message`, `nextStep` and `nextCommand` from the other fields. `flow` is the ID of the top-level execution,
-  /// if the execution is a failed part of it.
+  /// Sets `message`, `nextStep` and `nextCommand` from the other fields. `flow` is the ID of the
+  /// top-level execution, if the execution is a failed part of it.
   public mutating func addWording(job: String, flow: String? = nil, repair: Repair = .requeue) {
     let usual =
       reason == .lastRunFailed
@@ -20,8 +20,8 @@ extension JobHealth {
       message += " The schedule '\(subject)' has been paused."
       nextStep += " Then resume the schedule with 'clusterctl schedule resume \(job)/\(subject)'."
     }
-    let quoted = nextStep.split(separator: "'")
-    nextCommand = quoted.first { $0.hasPrefix("clusterctl ") }.map(String.init) ?? ""
+    nextCommand =
+      nextStep.split(separator: "'").first { $0.hasPrefix("clusterctl") }.map(String.init) ?? ""
   }
 
   /// Turns the codes that apply stores in place of a worker's error into readable text.
@@ -86,7 +86,7 @@ extension JobHealth {
       )
     case .runningTooLong:
       let check =
-        "Check its progress with 'clusterctl logs \(execution)'. If it is hanging, stop it with \(cancel)."
+        "Check its progress with 'clusterctl logs \(execution)'. If it hangs, stop it with \(cancel)."
       guard detail != "LATE" else { return ("\(run) has not finished by its deadline", check) }
       let usual = usualDuration.map { ", although it usually takes \(JobHealth.text($0))" } ?? ""
       return (
@@ -245,7 +245,7 @@ extension JobHealth {
       return (
         what + "no run was created",
         start
-          + " Look for the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'."
+          + " Find the cause with 'clusterctl doctor' and 'clusterctl schedule get \(job)/\(subject)'."
       )
     }
   }

@@ -42,8 +42,8 @@ extension StateMachine {
     return reader.problems(of: job, in: self).first { $0.reason == .lastRunFailed }
   }
 
-  /// Returns the next step after a failed execution, which is empty if it is the usual requeue. Returns nil
-  /// unless the execution is the last failure of the job.
+  /// Returns the next step after a failed execution, which is empty if it is the usual requeue.
+  /// Returns nil unless the execution is the last failure of the job.
   package func unusualNextStep(after execution: String, ofJob name: String) -> String? {
     guard let job = jobs.slot(named: name), let failure = lastFailure(of: job, at: time),
       [failure.execution.text, failure.flow?.text].contains(execution)

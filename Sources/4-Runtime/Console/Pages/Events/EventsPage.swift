@@ -82,8 +82,7 @@ enum EventsPage {
       actions: [
         #"<span id="stream-state" data-keep></span>"#,
         context.over(name: nil).button("Publish…", .events / "-" / "publish", for: .publisher),
-        query.module.isEmpty ? context.button("Replay…", replay) : "",
-      ])
+      ], menu: [query.module.isEmpty ? context.button("Replay…", replay) : ""])
   }
 
   /// Returns the tabs of the Events section.

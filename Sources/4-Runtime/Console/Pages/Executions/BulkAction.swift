@@ -62,8 +62,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     // An empty filter must stay empty, so that the node rejects it.
     let spares = self == .requeue && leavesOut(.completed, form.values) && !typed.isEmpty
     let filter = FilterText.all([typed, spares ? "state != COMPLETED" : ""])
-    form.command = command([], form.values).flag("include-dismissed", if: includesDismissed)
-      .option("filter", filter)
+    form.command = command([], form.values).option("filter", filter)
     try await form.tryOut(context) { values in
       let total = try await start(Selection(filter: filter), values, isDryRun: true, context)
       var parts = [skipped]
@@ -222,6 +221,7 @@ enum BulkAction: String, CaseIterable, Sendable {
     case .requeue:
       CLICommand(noun: "execution", "requeue", ids)
         .flag("include-completed", if: ids.isEmpty && values.flag("completed"))
+        .flag("include-dismissed", if: ids.isEmpty && values.flag(Self.dismissedField.name))
         .flag("keep-definition", if: values.flag("keep_definition"))
     case .cancel: CLICommand(noun: "execution", "cancel", ids)
     case .discard: CLICommand(noun: "execution", "discard", ids)
