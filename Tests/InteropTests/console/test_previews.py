@@ -37,8 +37,11 @@ class Previews(ConsoleTest):
         """Compares a form with the dry run of its command. Each warning ends with a link to a record."""
         self.open(path)
         preview, said = self.main.locator(".preview"), self.said_by(*words, "--dry-run")
-        self.assertIn("mode={} ({})".format(*value), said)
-        expect(preview.locator("dt:text-is('mode') + dd")).to_have_text(" ".join(value))
+        expect(preview.locator("dt:text-is('mode') + dd")).to_have_text(
+            [" ".join(value)] if value else []
+        )
+        if value:
+            self.assertIn("mode={} ({})".format(*value), said)
         printed = re.findall(r"(?m)^ *(?:warning:?)? +(.*) 'clusterctl .* (\S+)'$", said)
         shown = preview.locator(".callout:has(a)").all()
         self.assertEqual(len(printed), len(warnings), said)
@@ -66,6 +69,14 @@ class Previews(ConsoleTest):
         for way in trigger, backfill:
             self.assert_both_say(*way, ("dry", "from the schedule"), failure)
         self.assert_both_say(*rerun, ("dry", "from the earlier run"))
+        self.site.ctl("event", "publish", "disk.full")
+        self.assert_both_say(
+            "/events/-/replay?job=purge&filter.names=disk.full",
+            ["event", "replay", "--since", "1h", "--to", "purge", "--events", "disk.full"],
+            None,
+            failure,
+            values,
+        )
         self.fixed.touch()
         new = self.fire("purge", "COMPLETED")
         self.assert_both_say(*run, values)

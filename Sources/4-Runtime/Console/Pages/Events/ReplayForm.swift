@@ -47,6 +47,11 @@ enum ReplayForm {
     }
     if (form["consumer"] + form["job"]).isEmpty {
       form.preview = .muted("Enter a consumer or a job to see how many events it would receive.")
+    } else if case let job = form.values.text("job"), !job.isEmpty {
+      var plan = await context.situation(of: PreviewRunRequest(request: EnqueueRequest(job: job)))
+      // Each run gets its values from its event.
+      plan.values = []
+      form.preview = form.preview.map { $0 + plan.situation }
     }
     return form
   }

@@ -41,6 +41,9 @@ struct EventReplay: ClusterCommand {
     var request = try await request()
     let target = try await target(on: cluster)
     request.into = target
+    if case .job(let job) = target {
+      try await cluster.warn(before: PreviewRunRequest(request: EnqueueRequest(job: job)))
+    }
     try await options.perform(on: cluster, nil) { count in
       switch target {
       case .consumer(let name): "replay \(count) into consumer \(name)"
