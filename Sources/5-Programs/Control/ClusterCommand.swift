@@ -12,6 +12,7 @@ package protocol ClusterCommand: AsyncParsableCommand {
 extension ClusterCommand {
   package func run() async throws {
     let cluster = try await Cluster.connect(global)
+    defer { Terminal.printPostponedWarnings() }
     do {
       if (self as? any WatchableCommand)?.watching.watch == true {
         try await Watch.run(on: cluster) { try await run(on: $0) }

@@ -91,6 +91,16 @@ class Previews(ConsoleTest):
         self.assertIn("warning: a later run succeeded", self.said_by(*rerun[1]))
         self.assertIn("warning: the schedule 'nightly' passes", self.said_by("run", "purge"))
 
+    def test_a_script_finds_its_own_run_first_in_the_combined_output(self):
+        self.create("merge", "true")
+        for words in "schedule trigger merge/nightly", "run merge":
+            failed = self.fire("merge", "FAILED")
+            said = self.site.run("sh", "-c", f"{BIN}/clusterctl {words} 2>&1").stdout
+            own, *others = re.findall(r"\b[0-9A-Z]{13}\b", said)
+            self.assertGreater(own, failed)
+            self.assertIn(failed, others)
+            self.site.wait(own, "FAILED")
+
     def test_the_main_button_repeats_the_values_of_the_failed_run(self):
         marks = self.create("clean", "true")
         self.fire("clean", "FAILED")

@@ -41,6 +41,16 @@ package enum Terminal {
     }
   }
 
+  private static let postponed = Mutex<[String]>([])
+
+  /// Prints warnings that name other executions. Outside a terminal they follow the command's result,
+  /// because a script may take the first ID in the combined output for that of its own run.
+  static func warn(aboutOtherRuns warnings: [String]) {
+    if isErrorTerminal { warn(warnings) } else { postponed.withLock { $0 += warnings } }
+  }
+
+  static func printPostponedWarnings() { warn(postponed.withLock { $0 }) }
+
   /// Writes data to standard output unchanged, and throws unless all of it is written.
   package static func printData(_ bytes: [UInt8]) throws(Problem) {
     if let error = write(bytes, to: 1) { throw outputProblem(error) }

@@ -103,7 +103,7 @@ extension Cluster {
     guard output == .table else { return RunPlan() }
     do {
       let plan: RunPlan = try await read(Methods.ExecutionService.previewRun, request)
-      Terminal.warn(plan.startWarnings.map { lead + LogText.printable($0.message) })
+      Terminal.warn(aboutOtherRuns: plan.startWarnings.map { lead + LogText.printable($0.message) })
       return plan
     } catch let problem as Problem where problem.status != .noLeader {
       return RunPlan()
