@@ -16,11 +16,33 @@ struct JobService {
     context.registerWrite(&router, Method.deleteJob, .deleteJob)
     context.registerWrite(&router, Method.enableJob, .enableJob)
     context.registerWrite(&router, Method.disableJob, .disableJob)
-    context.registerRead(&router, Method.getJob, .getJob)
+    getJob(&router, Method.getJob)
     context.registerRead(&router, Method.listJobs, .listJobs)
     context.registerRead(&router, Method.summarizeJobs, .summarizeJobs)
     context.registerRead(&router, Method.listJobDays, .listJobDays)
     executeJob(&router, Method.executeJob)
+  }
+
+  /// Gives a healthy job a next step if one of its earlier runs has left work undone.
+  private func getJob(_ router: inout Router, _ method: Messages.Method) {
+    let node = context.node
+    node.serve(into: &router, method, .read, isForwardable: true) { call in
+      do throws(Failure) {
+        let name = try GetJobRequest(decoding: call.request).job
+        node.query(Query(.getJob, call.request), try context.freshness(call), for: call) { answer in
+          guard node.readMachine({ $0.mayHaveUndoneWork(name) }) == true,
+            let job = try? Job(decoding: answer.result.get()), job.health?.state == .healthy
+          else { return call.finish(answer) }
+          node.recentRuns(of: job.name, for: call) { [job] runs in
+            var job = job
+            job.health = runs.advice ?? job.health
+            call.respond(job.encoded(), at: answer.position)
+          }
+        }
+      } catch {
+        call.fail(error, at: node.appliedPosition)
+      }
+    }
   }
 
   /// Responds with the new execution. With `wait`, it responds once the execution has ended.

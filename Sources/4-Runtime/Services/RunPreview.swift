@@ -26,7 +26,7 @@ struct RunPreview {
             request: EnqueueRequest(job: earlier.job, payload: request.request?.payload ?? []),
             schedule: earlier.due.map { "\(earlier.job)/\($0.schedule)" } ?? "", requeue: earlier.id
           )
-          plan(again, earlier.payload, .stale, call)
+          plan(again, earlier, .stale, call)
         }
       } catch {
         call.fail(error, at: node.appliedPosition)
@@ -34,9 +34,9 @@ struct RunPreview {
     }
   }
 
-  /// - Parameter earlier: the payload of the run that is repeated.
+  /// - Parameter earlier: the run that is repeated.
   private func plan(
-    _ request: PreviewRunRequest, _ earlier: Bytes?, _ freshness: Freshness, _ call: NodeCall
+    _ request: PreviewRunRequest, _ earlier: Execution?, _ freshness: Freshness, _ call: NodeCall
   ) {
     context.node.query(Query(.previewRun, request.encoded()), freshness, for: call) { answer in
       guard let plan = try? RunPlan(decoding: answer.result.get()), request.command == nil else {
@@ -48,18 +48,23 @@ struct RunPreview {
       let schedule = context.node.readMachine { $0.schedule(named: request.schedule) }
       var values = RunValues(job: job, schema: stored.schema, given: request.request?.payload ?? [])
       if let earlier {
-        values.stored = (earlier, .earlierRun)
+        values.stored = (earlier.payload, .earlierRun)
       } else if let schedule {
         values.stored = (schedule.payload, .schedule)
       } else {
         values.schedules = stored.schedules.prefix(20).map { ($0.name, $0.payload) }
       }
-      context.checkOffLoop(bytes: values.given.count + (earlier?.count ?? 0)) {
-        call.fail($0, at: answer.position)
-      } then: {
-        call.respond($0, at: answer.position)
-      } work: { [values] in
-        values.added(to: plan).encoded()
+      context.node.recentRuns(of: job, since: earlier, for: call) { [values] runs in
+        context.checkOffLoop(bytes: values.given.count + (earlier?.payload.count ?? 0)) {
+          call.fail($0, at: answer.position)
+        } then: {
+          call.respond($0, at: answer.position)
+        } work: {
+          var plan = plan
+          let open = plan.hasWarning(.failureOpen) ? nil : runs.warningAboutUndoneWork
+          if let warning = earlier.map(runs.warning) ?? open { plan.codedWarnings.append(warning) }
+          return values.added(to: plan).encoded()
+        }
       }
     }
   }

@@ -68,7 +68,8 @@ struct RunningConsole: Sendable {
   /// program.
   private static var manualDirectory: String {
     let programs = Files.parent(of: HostFiles.resolved("/proc/self/exe") ?? "/")
-    return programs + (programs.hasSuffix("/bin") ? "/../share/carillon/manual" : "/manual")
+    let isInstalled = programs.hasSuffix("/bin") && HostFiles.resolved(programs + "/manual") == nil
+    return programs + (isInstalled ? "/../share/carillon/manual" : "/manual")
   }
 
   private static func listening(

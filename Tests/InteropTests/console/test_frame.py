@@ -61,7 +61,7 @@ class Holding(ConsoleTest):
 
     def test_a_touch_screen_holds_the_buttons_in_view(self):
         self.page = self.profile(viewport=PHONE, has_touch=True, is_mobile=True).new_page()
-        self.resume_button("touch")
+        expect(self.resume_button("touch")).to_be_in_viewport()
         self.paused_queue("touch-a")
         self.is_held("to keep buttons in place")
         expect(self.row("touch-a")).to_have_count(0)

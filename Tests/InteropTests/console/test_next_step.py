@@ -144,6 +144,66 @@ class NextStep(ConsoleTest):
         self.press("Run failed parts again…", within=self.main.locator(".heading").first)
         self.assertEqual(self.command_of_page(), [f"clusterctl execution requeue {run}"])
 
+    def assert_undone(self, job, run):
+        """The job is healthy, but every place offers to repeat the run."""
+        command = f"clusterctl execution requeue {run}"
+        self.assertEqual(self.health(job)["state"], "HEALTHY")
+        self.assertEqual(first_command(self.site.ctl("job", "get", job), "next step"), command)
+        self.assertIn(command, self.site.ctl("run", job, "--dry-run"))
+        for page in f"/jobs/{job}", f"/executions/{run}":
+            self.open(page)
+            self.press(self.main.locator(".button.main").inner_text())
+            self.assertEqual(self.command_of_page(), [command])
+
+    def trigger(self, schedule, state):
+        run = self.site.ctl("schedule", "trigger", schedule, "-o", "name").strip()
+        self.site.wait(run, state)
+        return run
+
+    def test_the_success_of_another_schedule_leaves_the_repair_as_the_next_step(self):
+        fixed = self.site.directory / "eu-is-up"
+        self.create("export", "--param", "to=us", "--command", f"test $to = us -o -e {fixed}")
+        for to in "eu", "us":
+            self.site.ctl(
+                "schedule", "create", to, "--job", "export", "--cron", YEARLY[1], f"to={to}"
+            )
+        failed = self.trigger("export/eu", "FAILED")
+        command, sent = self.mailed_command("export"), len(self.mail.mails)
+        for _ in range(21):
+            self.trigger("export/us", "COMPLETED")
+        self.assertEqual(self.mailed_command("export", after=sent), command)
+        self.assertIn("recovered", self.mail.mails[-1].text)
+        self.assert_undone("export", failed)
+        self.open("/")
+        self.sees("Unresolved", within=self.row("export"))
+        expect(self.row("export").locator(".button")).to_have_text(["Run again…", "Dismiss…"])
+        fixed.touch()
+        self.trigger("export/eu", "COMPLETED")
+        for _ in range(21):
+            self.trigger("export/us", "COMPLETED")
+        self.assertFalse(self.health("export").get("nextCommand"))
+        self.open(f"/executions/{failed}")
+        expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
+
+    def test_a_cancelled_scheduled_run_is_continued_instead_of_started_anew(self):
+        self.create("hang", "--step", "fetch -- true", "--step", "load:fetch -- sleep 600", *YEARLY)
+        run = self.site.ctl("schedule", "trigger", "hang", "-o", "name").strip()
+        self.site.ctl("execution", "cancel", run, "--grace", "0s")
+        self.site.wait(run, "CANCELLED")
+        self.assert_undone("hang", run)
+
+    def test_an_allowed_failure_leads_to_its_step(self):
+        self.create("optional", "--command", "false")
+        steps = [{"name": "try", "job": "optional", "allowFailure": True}]
+        self.site.api.ok("POST", "/jobs", {"name": "lenient", "steps": steps})
+        run = self.site.enqueue("lenient", "COMPLETED")
+        health = self.health("optional")
+        self.assertIn(f"requeue {run} --from STEP", health["nextStep"])
+        self.open("/jobs/optional")
+        self.press("View execution", within=self.main.locator(".heading").first)
+        self.press("Run from here…")
+        self.assertEqual(self.command_of_page(), [f"clusterctl execution requeue {run} --from try"])
+
     def test_a_paused_queue_is_resumed_from_the_jobs_page(self):
         self.create("tape", "--command", "true", "--queue", "backups")
         self.site.post("/queues/backups:pause")

@@ -7705,6 +7705,7 @@ const uint16_t carillon_value_rules[] = {
   12,
   12,
   12,
+  12,
   0,
   1,
   1,
@@ -8216,6 +8217,7 @@ const char *const carillon_value_names[] = {
   "FAILURE_OPEN",
   "LATER_SUCCESS",
   "SCHEDULE_VALUES_DIFFER",
+  "OTHER_SUCCESS",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8594,64 +8596,64 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 17}, /* carillon.v1.Access.Role */
-  {17, 117}, /* carillon.v1.Warning.Code */
-  {134, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {137, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {140, 7}, /* carillon.v1.Deduplication.Conflict */
-  {147, 4}, /* carillon.v1.Target.Mode */
-  {151, 3}, /* carillon.v1.Isolation.Mode */
-  {154, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {165, 6}, /* carillon.v1.JobHealth.State */
-  {171, 28}, /* carillon.v1.JobHealth.Reason */
-  {199, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {202, 11}, /* carillon.v1.Operation.Kind */
-  {213, 6}, /* carillon.v1.Operation.State */
-  {219, 10}, /* carillon.v1.Execution.State */
-  {229, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {233, 11}, /* carillon.v1.Execution.Origin */
-  {244, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {248, 27}, /* carillon.v1.Waiting.Reason */
-  {275, 5}, /* carillon.v1.Waiting.Subject */
-  {280, 9}, /* carillon.v1.Attempt.Outcome */
-  {289, 5}, /* carillon.v1.ApprovalState.Decision */
-  {294, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {301, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {321, 4}, /* carillon.v1.LogLine.Stream */
-  {325, 4}, /* carillon.v1.SearchLogsResponse.Limit */
-  {329, 5}, /* carillon.v1.RunPlan.Value.Source */
-  {334, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {340, 7}, /* carillon.v1.Schedule.Overlap */
-  {347, 4}, /* carillon.v1.Schedule.CatchUp */
-  {351, 8}, /* carillon.v1.Interval.Unit */
-  {359, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {363, 12}, /* carillon.v1.Skip.Reason */
-  {375, 5}, /* carillon.v1.Hold.Scope */
-  {380, 3}, /* carillon.v1.LogChunk.Compression */
-  {383, 3}, /* carillon.v1.CrashReport.Evidence */
-  {386, 6}, /* carillon.v1.Worker.State */
-  {392, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {397, 8}, /* carillon.v1.ClusterMember.Role */
-  {405, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {409, 4}, /* carillon.v1.ClusterMember.Transport */
-  {413, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {419, 6}, /* carillon.v1.CertificateTerm.Use */
-  {425, 11}, /* carillon.v1.Alert.Kind */
-  {436, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {440, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {444, 4}, /* carillon.v1.Consumer.Mode */
-  {448, 3}, /* carillon.v1.Host.State */
-  {451, 6}, /* carillon.v1.Host.AwayReason */
-  {457, 3}, /* carillon.v1.Job.CleanupScope */
-  {460, 4}, /* carillon.v1.FlowStep.When */
-  {464, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {467, 8}, /* carillon.v1.JobRevision.Cause */
-  {475, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {479, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {484, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {488, 3}, /* carillon.v1.Module.State */
-  {491, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {498, 3}, /* carillon.v1.NoticeChannel.Format */
-  {501, 7}, /* carillon.v1.JobNotice.State */
+  {17, 118}, /* carillon.v1.Warning.Code */
+  {135, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {138, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {141, 7}, /* carillon.v1.Deduplication.Conflict */
+  {148, 4}, /* carillon.v1.Target.Mode */
+  {152, 3}, /* carillon.v1.Isolation.Mode */
+  {155, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {166, 6}, /* carillon.v1.JobHealth.State */
+  {172, 28}, /* carillon.v1.JobHealth.Reason */
+  {200, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {203, 11}, /* carillon.v1.Operation.Kind */
+  {214, 6}, /* carillon.v1.Operation.State */
+  {220, 10}, /* carillon.v1.Execution.State */
+  {230, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {234, 11}, /* carillon.v1.Execution.Origin */
+  {245, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {249, 27}, /* carillon.v1.Waiting.Reason */
+  {276, 5}, /* carillon.v1.Waiting.Subject */
+  {281, 9}, /* carillon.v1.Attempt.Outcome */
+  {290, 5}, /* carillon.v1.ApprovalState.Decision */
+  {295, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {302, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {322, 4}, /* carillon.v1.LogLine.Stream */
+  {326, 4}, /* carillon.v1.SearchLogsResponse.Limit */
+  {330, 5}, /* carillon.v1.RunPlan.Value.Source */
+  {335, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {341, 7}, /* carillon.v1.Schedule.Overlap */
+  {348, 4}, /* carillon.v1.Schedule.CatchUp */
+  {352, 8}, /* carillon.v1.Interval.Unit */
+  {360, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {364, 12}, /* carillon.v1.Skip.Reason */
+  {376, 5}, /* carillon.v1.Hold.Scope */
+  {381, 3}, /* carillon.v1.LogChunk.Compression */
+  {384, 3}, /* carillon.v1.CrashReport.Evidence */
+  {387, 6}, /* carillon.v1.Worker.State */
+  {393, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {398, 8}, /* carillon.v1.ClusterMember.Role */
+  {406, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {410, 4}, /* carillon.v1.ClusterMember.Transport */
+  {414, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {420, 6}, /* carillon.v1.CertificateTerm.Use */
+  {426, 11}, /* carillon.v1.Alert.Kind */
+  {437, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {441, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {445, 4}, /* carillon.v1.Consumer.Mode */
+  {449, 3}, /* carillon.v1.Host.State */
+  {452, 6}, /* carillon.v1.Host.AwayReason */
+  {458, 3}, /* carillon.v1.Job.CleanupScope */
+  {461, 4}, /* carillon.v1.FlowStep.When */
+  {465, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {468, 8}, /* carillon.v1.JobRevision.Cause */
+  {476, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {480, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {485, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {489, 3}, /* carillon.v1.Module.State */
+  {492, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {499, 3}, /* carillon.v1.NoticeChannel.Format */
+  {502, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8726,13 +8728,13 @@ const char *const carillon_field_deprecations[] = {
 };
 
 const char *const carillon_value_deprecations[] = {
-  [210] = "Retention runs continuously, and is not an operation.",
-  [211] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [212] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [241] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [382] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [390] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [391] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [402] = "A node that is not a member is not listed.",
-  [508] = NULL,
+  [211] = "Retention runs continuously, and is not an operation.",
+  [212] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [213] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [242] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [383] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [391] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [392] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [403] = "A node that is not a member is not listed.",
+  [509] = NULL,
 };

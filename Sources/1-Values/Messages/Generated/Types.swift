@@ -165,12 +165,14 @@ public struct Warning: WireMessage {
     case runInProgress
     /// Like RUN_IN_PROGRESS, but the new run would start beside a run that it should probably not overlap.
     case runOverlaps
-    /// The job's last run failed, and the new run does not continue it. The subject is the run to requeue.
+    /// A run has left work undone, and the new run does not continue it. The subject is the run to requeue.
     case failureOpen
-    /// The job has succeeded since the run that would be repeated. The subject is the later run.
+    /// A later run has done the work of the run that would be repeated. The subject is the later run.
     case laterSuccess
     /// A schedule of the job passes other values than the new run gets. The subject is that schedule.
     case scheduleValuesDiffer
+    /// Like LATER_SUCCESS, but the later run had other values, hosts or dates.
+    case otherSuccess
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -238,6 +240,7 @@ public struct Warning: WireMessage {
       case 114: self = .failureOpen
       case 115: self = .laterSuccess
       case 116: self = .scheduleValuesDiffer
+      case 117: self = .otherSuccess
       default: self = .unrecognized(rawValue)
       }
     }
@@ -306,6 +309,7 @@ public struct Warning: WireMessage {
       case .failureOpen: 114
       case .laterSuccess: 115
       case .scheduleValuesDiffer: 116
+      case .otherSuccess: 117
       case .unrecognized(let value): value
       }
     }
@@ -374,11 +378,12 @@ public struct Warning: WireMessage {
       case .failureOpen: "FAILURE_OPEN"
       case .laterSuccess: "LATER_SUCCESS"
       case .scheduleValuesDiffer: "SCHEDULE_VALUES_DIFFER"
+      case .otherSuccess: "OTHER_SUCCESS"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess]
   }
 
   /// The kind of warning.
@@ -1362,7 +1367,8 @@ public struct JobHealth: WireMessage {
   public var reason: JobHealth.Reason = .unspecified
   /// A human-readable description of the problem. It is empty for a healthy job.
   public var message: String = ""
-  /// A human-readable suggestion for fixing the problem.
+  /// A human-readable suggestion for fixing the problem. GetJob also sets it for a healthy job if an
+  /// earlier run has left work undone.
   public var nextStep: String = ""
   /// When the problem began: the first failure, the start of the run or wait, or the start of the period
   /// without a success.

@@ -1382,7 +1382,7 @@ extension Comments {
     carillon.v1.JobHealth.limit The time limit that was exceeded.
     carillon.v1.JobHealth.message A human-readable description of the problem. It is empty for a healthy job.
     carillon.v1.JobHealth.next_command The `clusterctl` command that addresses the problem, which is the first one in `next_step`. It is empty if the next step lies outside the cluster.
-    carillon.v1.JobHealth.next_step A human-readable suggestion for fixing the problem.
+    carillon.v1.JobHealth.next_step A human-readable suggestion for fixing the problem. GetJob also sets it for a healthy job if an earlier run has left work undone.
     carillon.v1.JobHealth.reason The reason why the job is unhealthy.
     carillon.v1.JobHealth.rerun The ID of the execution that is repeating the failed run now, if there is one.
     carillon.v1.JobHealth.since_time When the problem began: the first failure, the start of the run or wait, or the start of the period without a success.

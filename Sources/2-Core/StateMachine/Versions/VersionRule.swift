@@ -442,6 +442,8 @@ public struct VersionRule: Sendable {
   public static let markedDismissals = VersionRule(since: .v12)
   /// An alert about missed runs names their schedule.
   public static let missesNameSchedule = VersionRule(since: .v12)
+  /// A job warns about a schedule that passes a value which is not one of its parameters.
+  public static let strayScheduleValues = VersionRule(since: .v12)
 }
 
 extension UInt32 {

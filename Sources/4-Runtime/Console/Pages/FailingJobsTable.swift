@@ -133,12 +133,20 @@ struct FailingJobsTable {
     if job.deadLetters > 0 {
       dead = try await context.executions(job.deadLetterFilter, maximum: 1).executions.first
     }
-    let shown = failing == nil ? dead : last
+    // Only GetJob finds out whether the successes of a healthy job have done the work that failed.
+    var undone: JobHealth?
+    if failing == nil {
+      let whole: Job? = try await context.readIfServed(
+        Methods.JobService.getJob, GetJobRequest(job: job.name))
+      undone = whole?.health.flatMap { $0.isUnhealthy || $0.nextStep.isEmpty ? nil : $0 }
+    }
+    let shown =
+      try await context.executionIfStored(undone?.execution) ?? (failing == nil ? dead : last)
     let dismiss = rights.button(
       "Dismiss…", (.executions / "-" / "discard").with("filter", job.deadLetterFilter))
-    var actions = (failing?.button(job, context) ?? "") + (dead == nil ? "" : dismiss)
+    var actions = ((failing ?? undone)?.button(job, context) ?? "") + (dead == nil ? "" : dismiss)
     // The job has recovered, so repeating an old failure is rarely right and comes second.
-    if failing == nil, let dead {
+    if failing == nil, undone == nil, let dead {
       let label = dead.failedPart == nil ? "Run again…" : "Run failed parts again…"
       actions += rights.button(label, Link.execution(dead.id) / "requeue")
     } else if let failing, !failing.subject.isEmpty {
@@ -149,7 +157,8 @@ struct FailingJobsTable {
     }
     let rerun = try await context.executionIfStored(failing?.rerun)
     let resolved =
-      job.lastSuccess == nil ? Badge.html("Unresolved", .quiet) : Badge.html("Recovered", .done)
+      job.lastSuccess == nil || undone != nil
+      ? Badge.html("Unresolved", .quiet) : Badge.html("Recovered", .done)
     // The failed part of a flow says more than the message of its health.
     let message = shown?.failedPart == nil ? failing : nil
     let details = HTML.line(
@@ -157,7 +166,7 @@ struct FailingJobsTable {
       message == nil ? shown?.why : message?.details(of: shown),
       rerun.map { "Rerun \(HTML.execution($0.id)) \($0.badge)" },
       shown?.dismissed == true
-        ? .muted("Dismissed. The job stays failing until a run succeeds.") : nil,
+        ? "Dismissed. The job stays failing until a run succeeds." : nil,
       message == nil && job.failuresInARow > 1
         ? "\(job.failuresInARow.grouped) failures in a row" : nil,
       failing != nil && job.deadLetters == 1 && shown?.id == dead?.id ? nil : job.deadLetterLink

@@ -152,7 +152,22 @@ final class NotificationDetails {
       definitions.map(NotificationDetails.masked)
     } then: { [self] in
       command.jobs = $0
-      done(command)
+      findUndoneWork(from: 0, then: done)
+    }
+  }
+
+  private func findUndoneWork(
+    from index: Int, then done: @escaping (SealNotificationsCommand) -> Void
+  ) {
+    guard index < command.jobs.count, node.machineVersion.follows(.leaderDecidesAlerts) else {
+      return done(command)
+    }
+    let job = node.readMachine {
+      $0.definitionForNotification(ofJob: command.jobs[index].job)?.name
+    }
+    node.recentRuns(of: job ?? "", for: nil) { [self] in
+      command.jobs[index].nextStep = $0.advice?.nextStep ?? ""
+      findUndoneWork(from: index + 1, then: done)
     }
   }
 

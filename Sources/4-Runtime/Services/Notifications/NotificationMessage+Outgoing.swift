@@ -115,6 +115,7 @@ extension NotificationContent {
     {
       nextStep = instead
     }
+    if notification.kind == .recovered, resolution == nil { nextStep = job?.nextStep ?? "" }
     user = job?.user ?? ""
     if notification.count > 1 { notes.append(notification.foldingNote) }
     let logs =

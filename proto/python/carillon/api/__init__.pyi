@@ -115,6 +115,7 @@ class Warning(_Message):
     FAILURE_OPEN: _b.int
     LATER_SUCCESS: _b.int
     SCHEDULE_VALUES_DIFFER: _b.int
+    OTHER_SUCCESS: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str

@@ -76,7 +76,8 @@ extension Rendering {
     if !definition.policy.isWatched, let text = placementWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.noWorker, message: text))
     }
-    warnings += machine.selectionWarnings(ofJob: slot)
+    warnings +=
+      machine.selectionWarnings(ofJob: slot) + machine.warnings(aboutScheduledValuesOf: slot)
     if !machine.hosts.added.all.isEmpty, definition.message.resources.orEmpty != ResourceLimits() {
       var kind = machine.jobs.kindName(
         state.current, machine.jobs[version: state.current].queue, nil)

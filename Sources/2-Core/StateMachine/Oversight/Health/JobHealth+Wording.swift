@@ -58,6 +58,11 @@ extension JobHealth {
         "The failed run is being repeated. Follow it with 'clusterctl execution get \(rerun.text)'."
       case .flowInProgress:
         "Its flow is still running. Follow it with 'clusterctl execution get \(flow ?? execution)'."
+      case .allowed(let run):
+        """
+        Its flow has allowed the failure. See the step with 'clusterctl execution get \(execution)', and \
+        repeat it with 'clusterctl execution requeue \(run.text) --from STEP'.
+        """
       case .closed:
         """
         The failure has been dismissed, deleted or repeated, and the job stays failing until a run \
@@ -86,7 +91,8 @@ extension JobHealth {
       )
     case .runningTooLong:
       let check =
-        "Check its progress with 'clusterctl logs \(execution)'. If it hangs, stop it with \(cancel)."
+        "Check its progress with 'clusterctl logs \(execution)'. If it hangs, stop it with \(cancel), "
+        + "and then requeue the run."
       guard detail != "LATE" else { return ("\(run) has not finished by its deadline", check) }
       let usual = usualDuration.map { ", although it usually takes \(JobHealth.text($0))" } ?? ""
       return (
@@ -235,7 +241,14 @@ extension JobHealth {
     let what = "The job was scheduled to run at \(sinceText), but "
     let start = "Start the run now with \(runNow(job))."
     switch WatchdogVerdict.Status(rawValue: detail) {
-    case .cancelled: return (what + "its run was cancelled, and none has succeeded since", start)
+    case .cancelled:
+      return (
+        what + "its run was cancelled, and none has succeeded since",
+        """
+        Find that run with 'clusterctl execution list --job \(job)', and requeue it to keep its completed \
+        steps. Or start a new one with \(runNow(job)).
+        """
+      )
     case .unfinished:
       return (
         what + "no run has finished since",

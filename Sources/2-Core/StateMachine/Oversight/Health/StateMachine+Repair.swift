@@ -8,6 +8,8 @@ public enum Repair: Hashable, Sendable {
   case underWay(RecordID)
   /// The job has failed as a step of a flow that has not ended.
   case flowInProgress
+  /// The job has failed as a step of this run, which allows the failure and may have completed.
+  case allowed(in: RecordID)
   /// The run was dismissed or deleted, or its rerun has ended without a result.
   case closed
 }
@@ -19,14 +21,14 @@ extension StateMachine {
     if executions.slot(of: run) != nil { return .flowInProgress }
     if deadLetters.job(of: run) != nil { return .requeue }
     let last = notificationState.watches[jobs[job: job].id].failure
+    if let incident = last?.incident, incident.isAllowed { return .allowed(in: incident.run) }
     let owner = last?.incident.flatMap { $0.run == run ? jobs.slot(of: $0.job) : nil } ?? job
     if let rerun = oldestRuns(of: owner).first(where: { $0.requeuedFrom == run }) {
       return .underWay(rerun.id)
     }
     // These failures never were dead letters, so nothing shows that anybody has dealt with them.
     let wasDeadLetter =
-      failure.detail != "EXPIRED" && last?.incident?.isAllowed != true
-      && UInt64(deadLetters.count) < settings.deadLetters
+      failure.detail != "EXPIRED" && UInt64(deadLetters.count) < settings.deadLetters
     return wasDeadLetter ? .closed : .requeue
   }
 
@@ -40,6 +42,18 @@ extension StateMachine {
   func lastFailure(of job: Int32, at now: Instant) -> JobProblem? {
     var reader = HealthReader(at: max(now, time))
     return reader.problems(of: job, in: self).first { $0.reason == .lastRunFailed }
+  }
+
+  /// Returns whether it is worth reading a job's runs to find work that was left undone. A coalescing
+  /// listener needs only its newest event.
+  package func mayHaveUndoneWork(_ name: String) -> Bool {
+    guard let job = jobs.slot(nameOrID: name), jobs[job: job].deletion == .none,
+      !jobs[version: jobs[job: job].current].definition.message.coalesce
+    else { return false }
+    let state = jobs[job: job]
+    return deadLetters.count(ofJob: state.id) > 0
+      || !state.schedules.isEmpty
+        && state.counts.statistics.history.runs.contains { $0.state == .cancelled }
   }
 
   /// Returns the next step after a failed execution, which is empty if it is the usual requeue.

@@ -38,6 +38,8 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     public var zone = ""
     /// Whether the definition is newer than the one that ran.
     public var isEdited = false
+    /// What remains to be done after a recovery. From machine version 12 on.
+    public var nextStep = ""
   }
 
   public static let maxDetails = 10
@@ -66,7 +68,8 @@ public struct SealNotificationsCommand: Hashable, Sendable {
       record.text(detail.waitReason)
       record.blob(detail.log)
     }
-    let hasNextSteps = details.contains { !$0.nextStep.isEmpty }
+    let hasJobSteps = jobs.contains { !$0.nextStep.isEmpty }
+    let hasNextSteps = hasJobSteps || details.contains { !$0.nextStep.isEmpty }
     let hasChanges = hasNextSteps || details.contains { $0.changes != nil }
     guard
       single != 0 || !jobs.isEmpty || hasChanges || details.contains(where: { $0.logPart != .end })
@@ -84,6 +87,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     }
     if hasChanges { for detail in details { record.blob(detail.changes?.encoded() ?? []) } }
     if hasNextSteps { for detail in details { record.text(detail.nextStep) } }
+    if hasJobSteps { for job in jobs { record.text(job.nextStep) } }
     return record.bytes
   }
 
@@ -113,6 +117,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     for index in record.isAtEnd ? 0..<0 : details.indices {
       details[index].nextStep = record.text()
     }
+    for index in record.isAtEnd ? 0..<0 : jobs.indices { jobs[index].nextStep = record.text() }
     if record.isDamaged { return nil }
   }
 }

@@ -11,14 +11,6 @@ extension StateMachine {
   {
     var found = [warning(aboutRunsOf: job, of: schedule, repeating: earlier)].compactMap { $0 }
     let statistics = jobs[job: job].counts.statistics
-    if let earlier, statistics.lastSuccess.execution > earlier {
-      let later = statistics.lastSuccess.execution.text
-      let message = """
-        a later run succeeded at \(statistics.lastSuccess.time.sentenceText), and repeating this older \
-        one may duplicate or overwrite its work: check it first with 'clusterctl execution get \(later)'
-        """
-      found.append(Warning(.laterSuccess, about: later, message: message))
-    }
     if let failure = lastFailure(of: job, at: time), !failure.isWatched,
       repair(of: failure, job: job) == .requeue, case let run = failure.flow ?? failure.execution,
       run != earlier
@@ -56,9 +48,30 @@ extension StateMachine {
       message: message)
   }
 
+  /// Warns about a schedule that seems to pass a parameter under a wrong or a former name.
+  func warnings(aboutScheduledValuesOf job: Int32) -> [Warning] {
+    let schema = jobs[version: jobs[job: job].current].definition.message.payloadSchema
+    guard version.follows(.strayScheduleValues), !schema.isEmpty else { return [] }
+    let passing = scheduleIndexes(of: job).prefix(20).map { schedules[$0] }
+      .filter { (1...4_096).contains($0.payload.count) }
+    guard !passing.isEmpty, let parameters = JobParameters(schema: schema),
+      let known = (try? JSON(parsing: schema))?["properties"]
+    else { return [] }
+    return passing.compactMap { schedule in
+      let keys = JobParameters.members(of: schedule.payload)?.map(\.key) ?? []
+      guard let stray = keys.first(where: { known[$0] == nil }),
+        let unset = parameters.names.first(where: { !keys.contains($0) })
+      else { return nil }
+      let message = """
+        the schedule '\(schedule.name)' passes '\(stray.withoutNUL.prefix(bytes: 100))', which is not a \
+        parameter of the job, and does not set '\(unset)': correct the schedule's payload
+        """
+      return Warning(.fieldWithoutEffect, about: "payload", message: message)
+    }
+  }
+
   private func schedules(of job: Int32) -> [ScheduleState] {
-    let id = jobs[job: job].id
-    return schedules.schedules.indices.filter { schedules[$0].job == id }.map { schedules[$0] }
+    scheduleIndexes(of: job).map { schedules[$0] }
   }
 
   /// Returns the job's payload schema, and the payloads of its schedules.

@@ -6,25 +6,29 @@ struct RunActions {
   /// The top-level run, in which the part that the page shows is selected.
   let parts: RunParts
   let context: RequestContext
-  /// Whether the job has succeeded since, so that dismissing the failure is more likely right.
+  /// Whether a later run has done the same work, so that dismissing the failure is more likely right.
   private var isOutdated = false
 
   init(parts: RunParts, context: RequestContext) async {
     (self.parts, self.context) = (parts, context)
-    guard isUnresolved else { return }
-    isOutdated = await context.situation(of: PreviewRunRequest(requeue: run.id)).hasWarning(.laterSuccess)
+    guard isUnresolved || isCutShort else { return }
+    isOutdated = await context.situation(of: PreviewRunRequest(requeue: run.id)).hasWarning(
+      .laterSuccess)
   }
 
   private var run: Execution { parts.execution }
   private var form: Link { Link.execution(run.id) / "requeue" }
   private var isUnresolved: Bool { run.deadLetter && run.requeuedAs.isEmpty }
+  private var isCutShort: Bool {
+    run.state == .cancelled && run.due != nil && run.requeuedAs.isEmpty
+  }
 
   var rerun: HTML {
     guard run.state.hasEnded, !run.watched else { return "" }
     if run.isOneOff { return OneOffForm.againButton(run, isMain: isUnresolved, context) }
     return context.over(run).button(
       parts.members.unfinished.isEmpty ? "Run again…" : "Run failed parts again…", form,
-      isMain: isUnresolved && !isOutdated)
+      isMain: (isUnresolved || isCutShort) && !isOutdated)
   }
 
   var dismiss: HTML {

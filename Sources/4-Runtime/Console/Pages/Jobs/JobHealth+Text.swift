@@ -18,8 +18,11 @@ extension JobHealth {
 
   /// Returns the problem, with the node's next step below it.
   func explanation(_ details: HTML, _ job: JobSummary, _ context: RequestContext) -> HTML {
-    let advice = HTML.linkingCommands(in: nextStep) { label(of: $0, job, context) }
-    return .explanation(problem(details), nextStep: advice)
+    .explanation(problem(details), nextStep: advice(job, context))
+  }
+
+  func advice(_ job: JobSummary, _ context: RequestContext) -> HTML {
+    .linkingCommands(in: nextStep) { label(of: $0, job, context) }
   }
 
   /// Details from the failed execution, shown with the message. Failures before 0.4.0 have no `cause`.

@@ -36,10 +36,10 @@ enum JobPages {
     let remover: Access.Role = job.approval == nil ? rights.managerRole : .admin
     let next = job.health?.button(summary, context, isMain: true) ?? ""
     let isRunNext = job.health?.nextCommand == "clusterctl run \(job.name)"
-    let isUnhealthy = job.health?.isUnhealthy == true
-    let run = rights.button("Run…", job.link / "run", isMain: !isUnhealthy)
+    let hasStep = job.health?.nextStep.isEmpty == false
+    let run = rights.button("Run…", job.link / "run", isMain: !hasStep)
     let enable = rights.button(
-      "Enable…", (job.link / "enable").with(Form.backName, context.here.text), isMain: !isUnhealthy)
+      "Enable…", (job.link / "enable").with(Form.backName, context.here.text), isMain: !hasStep)
     let isEnableNext = job.health?.nextCommand == "clusterctl job enable \(job.name)"
     let actions = [
       next, !job.isEnabled ? (isEnableNext ? "" : enable) : job.watched || isRunNext ? "" : run,
@@ -104,7 +104,10 @@ enum JobPages {
     if let slowdown = summary.slowdown {
       callouts += .callout(.warning, "<b>This job has become much slower.</b> \(slowdown)")
     }
-    guard let health = job.health, health.isUnhealthy else { return callouts }
+    guard let health = job.health, !health.nextStep.isEmpty else { return callouts }
+    guard health.isUnhealthy else {
+      return callouts + .callout(.warning, health.advice(summary, context))
+    }
     let execution = try await context.executionIfStored(health.execution)
     callouts += .callout(
       health.look,

@@ -77,7 +77,12 @@ extension RunPlan {
 }
 
 extension Warning {
-  var html: HTML { .linkingCommands(in: message.prefix(1).uppercased() + message.dropFirst()) }
+  /// A link to the rerun of another execution names it, to differ from the form's own button.
+  var html: HTML {
+    .linkingCommands(in: message.prefix(1).uppercased() + message.dropFirst()) {
+      code == .failureOpen ? "\($0.label) (\(subjects.first ?? ""))" : $0.label
+    }
+  }
 }
 
 extension RequestContext {

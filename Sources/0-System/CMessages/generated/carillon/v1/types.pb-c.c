@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[62] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[63] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -347,11 +347,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "FAILURE_OPEN", "CARILLON__V1__WARNING__CODE__FAILURE_OPEN", 114 },
   { "LATER_SUCCESS", "CARILLON__V1__WARNING__CODE__LATER_SUCCESS", 115 },
   { "SCHEDULE_VALUES_DIFFER", "CARILLON__V1__WARNING__CODE__SCHEDULE_VALUES_DIFFER", 116 },
+  { "OTHER_SUCCESS", "CARILLON__V1__WARNING__CODE__OTHER_SUCCESS", 117 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 62}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 63}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[62] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[63] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -387,6 +388,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "NO_MAIL_DOMAIN", 9 },
   { "NO_PROGRESS", 43 },
   { "NO_WORKER", 11 },
+  { "OTHER_SUCCESS", 62 },
   { "OVERLOADED", 42 },
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
@@ -423,9 +425,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  62,
+  63,
   carillon__v1__warning__code__enum_values_by_number,
-  62,
+  63,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,
