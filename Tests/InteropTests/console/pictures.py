@@ -15,7 +15,7 @@ PICTURES = [
     ("timeline", "/schedules/-/coming", 800, "light"),
     ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),
     ("graph", "/events/-/graph", 800, "light"),
-    ("execution", "/executions/{failed}", 535, "light"),
+    ("execution", "/executions/{failed}", 560, "light"),
 ]
 
 
