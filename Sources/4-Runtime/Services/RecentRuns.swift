@@ -6,82 +6,142 @@ internal import Units
 /// Decides whether a later run has done the work of one that failed. A job's health follows only its
 /// newest run, which may belong to another schedule, or have other values or hosts.
 struct RecentRuns: Sendable {
+  /// Whether a later run does the work of an earlier one.
+  private enum Match: Comparable {
+    case no
+    /// It has the same values, but was sent to other hosts.
+    case otherHosts
+    /// It repeats the run of a later date, which is the same work unless the job depends on its date.
+    case otherDate
+    case yes
+  }
+
+  private let job: Job
   /// Newest first.
   private let runs: [Execution]
-  private let parameters: JobParameters?
+  private let values: [Bytes]
+  /// Successes with a smaller ID may be missing from `runs`.
+  var oldestSuccess = ""
+  var hasAllDeadLetters = true
 
-  init(_ runs: [Execution], schema: Bytes = []) {
-    let unique = Dictionary(runs.map { ($0.id, $0) }) { first, _ in first }
-    (self.runs, parameters) = (
-      unique.values.sorted { $0.id > $1.id }, JobParameters(schema: schema)
-    )
+  init(_ found: [Execution], of job: Job) {
+    let unique = Dictionary(found.map { ($0.id, $0) }) { first, _ in first }
+    let defaults = job.parameters?.defaults ?? []
+    (self.job, runs) = (job, unique.values.sorted { $0.id > $1.id })
+    values = runs.map { Self.values(of: $0, defaults) }
   }
 
-  /// The newest dead letter or cancelled scheduled run that no later run has taken over.
-  var undone: (execution: String, what: String)? {
-    let work = runs.map(values)
-    let found = runs.indices.first { index in
-      runs[index].isLeftOpen
-        && !runs.indices.contains {
-          runs[$0].replaces(runs[index], isSame: work[$0] == work[index])
-        }
+  /// The runs whose work may still be owed, and the newest one for which that is certain.
+  var undone: (count: Int, certain: Execution?) {
+    let able = runs.indices.filter { runs[$0].state == .completed || runs[$0].endTime == nil }
+    let isDated = isDated
+    let open = runs.indices.filter { runs[$0].isLeftOpen }.map { index in
+      (run: runs[index], match: able.map { match($0, index, isDated: isDated) }.max() ?? .no)
     }
-    guard let run = found.map({ runs[$0] }) else { return nil }
-    let of = run.due.map { "the schedule '\($0.schedule)'" } ?? "the job"
-    let end = run.state == .cancelled ? "was cancelled" : "failed"
-    let time = (run.endTime ?? .epoch).sentenceText
-    return (run.id, "run of \(of) \(end) at \(time), and no later run has done its work")
+    let certain = open.first { $0.match == .no && ($0.run.due != nil || $0.run.id > oldestSuccess) }
+    return (open.count { $0.match != .yes }, certain?.run)
   }
 
-  /// The description and the next step of a job that is healthy otherwise.
+  /// The next step of a job that is healthy otherwise. It advises a rerun only if that is certainly owed.
   var advice: JobHealth? {
-    guard let (id, what) = undone else { return nil }
-    let command = "clusterctl execution requeue \(id)"
-    return JobHealth(
-      state: .healthy, nextStep: "A \(what). If it is still needed, repeat it with '\(command)'.",
-      execution: id, nextCommand: command)
-  }
-
-  var warningAboutUndoneWork: Warning? {
-    undone.map { id, what in
-      let message =
-        "a \(what): to continue it with its values, use 'clusterctl execution requeue \(id)'"
-      return Warning(.failureOpen, about: id, message: message)
+    let (count, certain) = undone
+    let list = "clusterctl execution list --job \(job.name) --dead-letters"
+    guard let run = certain else {
+      guard count > 0 || !hasAllDeadLetters else { return nil }
+      let text = """
+        The later runs may not have done the work of all earlier failures. See them with '\(list)', and \
+        requeue those whose dates, values or hosts are still needed. Dismiss the others.
+        """
+      return JobHealth(state: .healthy, nextStep: text, nextCommand: list)
     }
+    let command = "clusterctl execution requeue \(run.id)"
+    let others = count > 1 ? " Then check the other failures (\(count - 1)) with '\(list)'." : ""
+    return JobHealth(
+      state: .healthy,
+      nextStep: "A \(run.loss). If it is still needed, repeat it with '\(command)'.\(others)",
+      execution: run.id, nextCommand: command)
   }
 
-  /// Tells somebody who is about to repeat a run what has succeeded since.
-  func warning(aboutRepeating earlier: Execution) -> Warning? {
-    let (later, work) = (
-      runs.filter { $0.state == .completed && $0.follows(earlier) }, values(earlier)
-    )
-    let same = later.first { $0.replaces(earlier, isSame: values($0) == work) }
-    guard let run = same ?? later.first else { return nil }
-    let risk =
-      same == nil
-      ? " with other values, hosts or dates, and repeating this older one may overwrite its work"
-      : ", and repeating this older one may duplicate or overwrite its work"
+  /// Runs without a schedule are usually unrelated to each other, so they cause no warning.
+  var warningAboutUndoneWork: Warning? {
+    guard let run = undone.certain, run.due != nil else { return nil }
+    let message =
+      "a \(run.loss): to continue it with its values, use 'clusterctl execution requeue \(run.id)'"
+    return Warning(.failureOpen, about: run.id, message: message)
+  }
+
+  /// Tells somebody who is about to repeat one of the runs what has succeeded since.
+  func warning(aboutRepeating id: String) -> Warning? {
+    guard let earlier = runs.firstIndex(where: { $0.id == id }) else { return nil }
+    let isDated = isDated
+    let later = runs.indices.filter {
+      runs[$0].state == .completed && runs[$0].follows(runs[earlier])
+    }
+    .map { (run: runs[$0], match: match($0, earlier, isDated: isDated)) }
+    guard let best = later.map(\.match).max(),
+      let run = later.first(where: { $0.match == best })?.run
+    else { return nil }
+    let hosts = run.placement.map { "on \($0.required)" } ?? "on other hosts"
+    let meaning =
+      switch best {
+      case .no: ", but for other values or another date"
+      case .otherHosts: " with the same values \(hosts), so this one may repeat part of its work"
+      case .otherDate, .yes: ", and repeating this older one may duplicate or overwrite its work"
+      }
     let message = """
-      a later run succeeded at \((run.endTime ?? .epoch).sentenceText)\(risk): check it first with \
+      a later run succeeded at \((run.endTime ?? .epoch).sentenceText)\(meaning): check it first with \
       'clusterctl execution get \(run.id)'
       """
-    return Warning(same == nil ? .otherSuccess : .laterSuccess, about: run.id, message: message)
+    return Warning(
+      best > .otherHosts ? .laterSuccess : .otherSuccess, about: run.id, message: message)
   }
 
-  /// Returns a payload in a form that does not depend on the order of its keys, or on omitted defaults.
-  private func values(_ run: Execution) -> Bytes {
-    guard run.payload.count <= 4_096, let members = JobParameters.members(of: run.payload) else {
+  /// Whether the job visibly works on the date for which it was scheduled.
+  private var isDated: Bool {
+    ([job.command] + job.steps.map(\.command)).contains { $0.contains("CARILLON_DUE") }
+  }
+
+  private func match(_ later: Int, _ earlier: Int, isDated: Bool) -> Match {
+    let (new, old) = (runs[later], runs[earlier])
+    guard new.follows(old) else { return .no }
+    if new.requeuedFrom == old.id { return .yes }
+    let hasOtherDate = old.due != nil && new.due?.dueTime != old.due?.dueTime
+    // Each run of a backfill was requested for its own date.
+    if hasOtherDate, isDated || old.due?.backfill != "" { return .no }
+    // The schedule's own values may have been edited, whereas a trigger may pass any.
+    if new.origin == .schedule, new.due?.schedule == old.due?.schedule { return .yes }
+    guard values[later] == values[earlier] else { return .no }
+    guard new.placement == old.placement, new.target == old.target else { return .otherHosts }
+    return hasOtherDate && new.due != nil && !new.requeuedFrom.isEmpty ? .otherDate : .yes
+  }
+
+  /// Returns a payload in a form that does not depend on the order of its keys, on omitted defaults, or
+  /// on whether its event was replayed.
+  private static func values(of run: Execution, _ defaults: [JSON.Member]) -> Bytes {
+    guard run.payload.count <= 16_384, let members = JobParameters.members(of: run.payload) else {
       return run.payload
     }
-    let all = members.addingMissing(parameters?.defaults ?? []).sorted { $0.key < $1.key }
+    let all =
+      JobParameters.isEvent(members)
+      ? members.filter { $0.key == "id" }
+      : members.addingMissing(defaults).sorted { $0.key < $1.key }
     return Bytes(JSON.object(all).encoded.utf8)
   }
 }
 
 extension Execution {
   fileprivate var isLeftOpen: Bool {
-    (deadLetter || state == .cancelled && due != nil) && requeuedAs.isEmpty && parent.isEmpty
-      && !watched
+    (deadLetter || state == .cancelled && (due != nil || !requeuedFrom.isEmpty))
+      && requeuedAs.isEmpty
+      && parent.isEmpty && !watched
+  }
+
+  fileprivate var loss: String {
+    """
+    run of \(due.map { "the schedule '\($0.schedule)'" } ?? "the job") \
+    \(state == .cancelled ? "was cancelled" : "failed") at \((endTime ?? .epoch).sentenceText), and no \
+    later run has done its work
+    """
   }
 
   /// A rerun has the place of the run that it repeats.
@@ -92,54 +152,58 @@ extension Execution {
     return (requeuedFrom.isEmpty ? id : requeuedFrom, id)
       > (other.requeuedFrom.isEmpty ? other.id : other.requeuedFrom, other.id)
   }
-
-  /// - Parameter hasSameValues: whether the two payloads are equal.
-  fileprivate func replaces(_ other: Execution, isSame hasSameValues: Bool) -> Bool {
-    guard follows(other) else { return false }
-    if requeuedFrom == other.id { return true }
-    // Each run of a backfill was requested for its own date.
-    if other.due?.backfill.isEmpty == false, due?.dueTime != other.due?.dueTime { return false }
-    return due != nil && due?.schedule == other.due?.schedule
-      || hasSameValues && placement == other.placement && target == other.target
-  }
 }
 
 extension Node {
   /// Reads a bounded number of a job's runs, with the permissions of the call. Unless `earlier` is given,
   /// it reads nothing for a job that has neither a dead letter nor a recent cancellation.
   func recentRuns(
-    of job: String, since earlier: Execution? = nil, for call: NodeCall?,
+    of name: String, since earlier: Execution? = nil, for call: NodeCall?,
     then done: @escaping (RecentRuns) -> Void
   ) {
-    guard earlier != nil || readMachine({ $0.mayHaveUndoneWork(job) }) == true else {
-      return done(RecentRuns([]))
-    }
+    guard earlier != nil || readMachine({ $0.mayHaveUndoneWork(name) }) == true,
+      let job = readMachine({ $0.definition(ofJob: name) })
+    else { return done(RecentRuns([], of: Job())) }
     let newest = ListExecutionsRequest(
-      pageSize: 20, job: job, includePayloads: true, omitParts: true)
-    var (dead, completed) = (newest, newest)
-    (dead.deadLettersOnly, completed.state) = (true, .completed)
-    read(earlier == nil ? [newest, dead, completed] : [completed], for: call) { [self] runs in
+      pageSize: 20, job: job.name, includePayloads: true, omitParts: true)
+    var (completed, other) = (newest, newest)
+    (completed.state, other.pageSize) = (.completed, 100)
+    if let earlier {
+      // A caller that tries again usually does so soon after the failure.
+      (other.state, other.orderBy) = (.completed, "create_time asc")
+      other.filter = "create_time >= \"\(earlier.createTime ?? .epoch)\""
+    } else {
+      other.deadLettersOnly = true
+    }
+    read([completed, other] + (earlier == nil ? [newest] : []), for: call) { [self] pages in
+      let runs = (earlier.map { [$0] } ?? []) + pages.flatMap(\.executions)
       // A rare schedule's runs may lie far behind those of a frequent one.
       let failed = earlier.map { [$0] } ?? runs.filter(\.isLeftOpen)
-      let lists = Set(failed.compactMap(\.due?.schedule)).sorted().prefix(5).map { name in
-        var request = earlier == nil ? newest : completed
-        (request.schedule, request.pageSize) = ("\(job)/\(name)", 5)
+      let lists = Set(failed.compactMap(\.due?.schedule)).sorted().prefix(10).map { schedule in
+        var request = completed
+        (request.schedule, request.pageSize) = ("\(job.name)/\(schedule)", 5)
         return request
       }
-      read(lists[...], after: runs, for: call) { [self] in
-        done(RecentRuns($0, schema: readMachine { $0.payloads(ofJob: job).schema } ?? []))
+      read(lists[...], for: call) { more in
+        var recent = RecentRuns(runs + more.flatMap(\.executions), of: job)
+        if !pages[0].nextPageToken.isEmpty {
+          recent.oldestSuccess = pages[0].executions.last?.id ?? ""
+        }
+        recent.hasAllDeadLetters = pages[1].nextPageToken.isEmpty
+        done(recent)
       }
     }
   }
 
   private func read(
-    _ lists: ArraySlice<ListExecutionsRequest>, after found: [Execution] = [], for call: NodeCall?,
-    then done: @escaping ([Execution]) -> Void
+    _ lists: ArraySlice<ListExecutionsRequest>, after found: [ListExecutionsResponse] = [],
+    for call: NodeCall?, then done: @escaping ([ListExecutionsResponse]) -> Void
   ) {
     guard let list = lists.first else { return done(found) }
     query(Query(.listExecutions, list.encoded()), .stale, for: call) { [self] answer in
-      let page = (try? ListExecutionsResponse(decoding: answer.result.get()))?.executions ?? []
-      read(lists.dropFirst(), after: found + page, for: call, then: done)
+      let page = try? ListExecutionsResponse(decoding: answer.result.get())
+      read(
+        lists.dropFirst(), after: found + [page ?? ListExecutionsResponse()], for: call, then: done)
     }
   }
 }

@@ -62,7 +62,9 @@ struct RunPreview {
         } work: {
           var plan = plan
           let open = plan.hasWarning(.failureOpen) ? nil : runs.warningAboutUndoneWork
-          if let warning = earlier.map(runs.warning) ?? open { plan.codedWarnings.append(warning) }
+          if let warning = earlier.map({ runs.warning(aboutRepeating: $0.id) }) ?? open {
+            plan.codedWarnings.append(warning)
+          }
           return values.added(to: plan).encoded()
         }
       }
@@ -82,9 +84,11 @@ struct RunValues: Sendable {
 
   func added(to plan: RunPlan) -> RunPlan {
     var plan = plan
-    let defaults = JobParameters(schema: schema)?.defaults ?? []
-    let own = Self.members(of: given.isEmpty ? stored?.payload ?? [] : given).addingMissing(
-      defaults)
+    let payload = given.isEmpty ? stored?.payload ?? [] : given
+    // An event brings its own values, so the defaults may not apply.
+    let isEvent = JobParameters.members(of: payload).map(JobParameters.isEvent) ?? false
+    let defaults = isEvent ? [] : JobParameters(schema: schema)?.defaults ?? []
+    let own = Self.members(of: payload).addingMissing(defaults)
     let before = Self.members(of: stored?.payload ?? [])
     let shown = Masker().mask(PasswordSchema(schema)?.hiding(in: .object(own)) ?? .object(own))
     plan.values = own.prefix(100).map { member in

@@ -185,6 +185,23 @@ class NextStep(ConsoleTest):
         self.open(f"/executions/{failed}")
         expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
 
+    def test_work_that_was_done_long_ago_is_not_offered_again(self):
+        fixed = self.site.directory / "a-is-up"
+        self.create("send", "--param", "to=b", "--command", f"test $to = b -o -e {fixed}")
+        failed = self.site.enqueue("send", "FAILED", payload={"to": "a"})
+        fixed.touch()
+        again = self.site.enqueue("send", "COMPLETED", payload={"to": "a"})
+        self.assertFalse(self.health("send").get("nextCommand"))
+        for _ in range(21):
+            self.site.enqueue("send", "COMPLETED")
+        self.open("/jobs/send")
+        self.press("View failures", within=self.main.locator(".heading").first)
+        expect(self.main.locator("tbody tr")).to_have_count(1)
+        self.open(f"/executions/{failed}")
+        expect(self.main.locator(".button.main")).to_have_text("Dismiss…")
+        self.open(f"/executions/{failed}/requeue")
+        expect(self.main.locator(f".preview .callout a[href$='{again}']")).to_be_visible()
+
     def test_a_cancelled_scheduled_run_is_continued_instead_of_started_anew(self):
         self.create("hang", "--step", "fetch -- true", "--step", "load:fetch -- sleep 600", *YEARLY)
         run = self.site.ctl("schedule", "trigger", "hang", "-o", "name").strip()

@@ -29,6 +29,9 @@ struct CommandLink: Equatable {
     case ("run", let job, _) where Self.isName(job): (label, target) = ("Run…", .job(job) / "run")
     case ("unfreeze", let id, _) where Self.isName(id):
       (label, target) = ("Unfreeze…", .freezes / id / "unfreeze")
+    case ("execution", "list", _) where name == "--job" && words[4] == "--dead-letters":
+      let job = FilterText.term("job", words[3])
+      (label, target) = ("View failures", .executions(where: job, "dead_letter = true"))
     case ("execution", "list", _) where name == "--job":
       (label, target) = ("View runs", .executions(where: FilterText.term("job", words[3])))
     case ("event", "list", _) where name == "--system" && words[3] == "--name":

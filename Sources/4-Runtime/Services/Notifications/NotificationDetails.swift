@@ -162,10 +162,7 @@ final class NotificationDetails {
     guard index < command.jobs.count, node.machineVersion.follows(.leaderDecidesAlerts) else {
       return done(command)
     }
-    let job = node.readMachine {
-      $0.definitionForNotification(ofJob: command.jobs[index].job)?.name
-    }
-    node.recentRuns(of: job ?? "", for: nil) { [self] in
+    node.recentRuns(of: command.jobs[index].job, for: nil) { [self] in
       command.jobs[index].nextStep = $0.advice?.nextStep ?? ""
       findUndoneWork(from: index + 1, then: done)
     }

@@ -1,4 +1,4 @@
-import Messages
+package import Messages
 public import Units
 
 /// What can be done about a job's last failure.
@@ -52,8 +52,14 @@ extension StateMachine {
     else { return false }
     let state = jobs[job: job]
     return deadLetters.count(ofJob: state.id) > 0
-      || !state.schedules.isEmpty
-        && state.counts.statistics.history.runs.contains { $0.state == .cancelled }
+      || state.counts.statistics.history.runs.contains { $0.state == .cancelled }
+  }
+
+  package func definition(ofJob name: String) -> Job? {
+    guard let state = jobs.slot(nameOrID: name).map({ jobs[job: $0] }) else { return nil }
+    var job = jobs[version: state.current].definition.message
+    job.name = state.name
+    return job
   }
 
   /// Returns the next step after a failed execution, which is empty if it is the usual requeue.

@@ -20,7 +20,8 @@ struct RunActions {
   private var form: Link { Link.execution(run.id) / "requeue" }
   private var isUnresolved: Bool { run.deadLetter && run.requeuedAs.isEmpty }
   private var isCutShort: Bool {
-    run.state == .cancelled && run.due != nil && run.requeuedAs.isEmpty
+    run.state == .cancelled && (run.due != nil || !run.requeuedFrom.isEmpty)
+      && run.requeuedAs.isEmpty
   }
 
   var rerun: HTML {

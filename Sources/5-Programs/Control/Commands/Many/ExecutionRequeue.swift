@@ -194,7 +194,7 @@ struct ExecutionRequeue: ClusterCommand {
       guard options.dryRun, !plan.values.isEmpty else { continue }
       Terminal.printError((["rerun of \(id)"] + PlanText.values(plan)).joined(separator: "\n"))
     }
-    return codes.contains { [.laterSuccess, .otherSuccess, .runOverlaps].contains($0) }
+    return codes.contains(.laterSuccess) || codes.contains(.runOverlaps)
   }
 
   /// Asks a user at a terminal before completed parts are repeated.
