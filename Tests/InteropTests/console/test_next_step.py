@@ -217,6 +217,7 @@ class NextStep(ConsoleTest):
         health = self.health("optional")
         self.assertIn(f"requeue {run} --from STEP", health["nextStep"])
         self.open("/jobs/optional")
+        expect(self.main.locator("a[href$='/requeue']")).to_have_count(0)
         self.press("View execution", within=self.main.locator(".heading").first)
         self.press("Run from here…")
         self.assertEqual(self.command_of_page(), [f"clusterctl execution requeue {run} --from try"])

@@ -133,11 +133,12 @@ class Content(NoticeCase):
         self.assertIn(f"'clusterctl execution requeue {run}'", mail.text)
         self.assertNotIn(f"/executions/{run}", mail.text)
 
-    def test_no_requeue_is_advised_for_a_flow_that_allows_the_failure(self):
+    def test_only_the_step_is_repeated_in_a_flow_that_allows_the_failure(self):
         self.ctl("job create optional --step 'a -- false' --retries 0")
         self.ctl("job create tolerant --step 'optional allow-failure'")
         run = self.api.ok("POST", "/jobs/tolerant/execute", {"wait": True})["id"]
-        self.assertNotIn(f"requeue {run}", self.ctl("job get optional", "failed in step"))
+        advice = self.ctl("job get optional", "failed in step")
+        self.assertEqual(re.findall(r"requeue ([^']*)'", advice), [f"{run} --from STEP"])
 
     def test_each_output_is_mailed_whole_or_says_what_is_left_out(self):
         flags = "--notify out@example.org --notify-on output"

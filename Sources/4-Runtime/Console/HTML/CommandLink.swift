@@ -40,7 +40,7 @@ struct CommandLink: Equatable {
     case ("queue", "list", _): (label, target) = ("View queues", .queues)
     case (let noun, "get", let record?) where Self.isName(name):
       (label, target) = ("View \(noun)", record)
-    case (let noun, let verb, let record?) where Self.isName(name):
+    case (let noun, let verb, let record?) where Self.isName(name) && !words.contains("STEP"):
       guard let form = Self.forms["\(noun) \(verb)"] else { return nil }
       (label, target) = (form + "…", record / (verb == "update" ? "edit" : verb))
     default: return nil
