@@ -534,7 +534,7 @@ add(
         + nio),
   ])
 
-// A keeper runs without most shared libraries, so it cannot bind symbols lazily (see SmallFork.c).
+// A keeper runs without most shared libraries, so it cannot bind symbols lazily (see Shrink.c).
 for target in package.targets where ["clusterd", "SandboxHost"].contains(target.name) {
   target.linkerSettings = [.unsafeFlags(["-Xlinker", "-z", "-Xlinker", "now"])]
 }

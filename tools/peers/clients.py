@@ -16,7 +16,7 @@ from dataclasses import dataclass
 from typing import Any
 
 COMMAND_SLOTS, WORKER_SLOTS = 12, 64
-#: Carillon runs a command through the shell, so the others do too.
+#: A Carillon job gives this command to the default shell, and the other systems run these words.
 COMMAND = ["/bin/sh", "-c", "/bin/true"]
 JOB = "bench"
 _BATCH_BYTES = 1 << 20
@@ -70,6 +70,24 @@ def carillon_enqueue(run: Run) -> None:
             client.enqueue(JOB, run.payload)
 
 
+def grpcio_enqueue(run: Run) -> None:
+    """Sends prepared requests like the library's to a Carillon node, with grpcio alone."""
+    import grpc
+    from carillon import api
+
+    body = api.EnqueueRequest(job=JOB, payload=json.dumps(run.payload).encode()).SerializeToString()
+    headers = [
+        (("idempotency-key", os.urandom(16).hex()), ("idempotency-ttl", "90s"))
+        for _ in range(run.count)
+    ]
+    options = [("grpc.enable_retries", 0), ("grpc.enable_http_proxy", 0)]
+    with carillon_client(run, "PENDING"), grpc.insecure_channel(run.addresses, options) as channel:
+        send: Any = channel.unary_unary(api.ExecutionService.Enqueue.path)
+        with run.measured():
+            for metadata in headers:
+                send(body, 2, metadata)
+
+
 def carillon_worker(run: Run) -> None:
     import carillon
 
@@ -95,6 +113,23 @@ def carillon_commands(run: Run) -> None:
             for state in "PENDING", "RUNNING":
                 for execution in client.executions(job=JOB, state=state):
                     client.wait(execution.id)
+
+
+def carillon_due(run: Run) -> None:
+    """Gives each command its own job and schedule, and measures from the second in which all are due."""
+    import carillon
+
+    due = int(time.time() + 3 + run.count / 200)
+    cron = time.strftime("%S %M %H * * *", time.gmtime(due))
+    with carillon.Client(run.addresses) as client:
+        for number in range(run.count):
+            client.apply_job(f"{JOB}-{number}", command=COMMAND[-1], schedule=cron, zone="UTC")
+        time.sleep(due + 0.5 - time.time())
+        while any(next(client.executions(state=state), None) for state in ("PENDING", "RUNNING")):
+            time.sleep(0.5)
+        ends = [one.end_time for one in client.executions(state="COMPLETED", page_size=1000)]
+    expect("completed executions", len(ends), run.count)
+    print(json.dumps([run.count / (max(end.seconds + end.nanos / 1e9 for end in ends) - due), 0]))
 
 
 @contextlib.contextmanager
@@ -143,6 +178,10 @@ def hyperqueue_commands(run: Run) -> None:
         client.wait_for_jobs([client.submit(job(1))])
         with run.measured():
             client.wait_for_jobs([client.submit(tasks)])  # Raises an exception if a task fails.
+
+
+#: HyperQueue has no schedules, so its commands are submitted at once.
+hyperqueue_due = hyperqueue_commands
 
 
 def xargs_commands(run: Run) -> None:

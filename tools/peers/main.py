@@ -26,7 +26,8 @@ class Work:
 
 WORKS = [
     Work("commands", ("hyperqueue", "xargs"), nodes=1, slots=clients.COMMAND_SLOTS, count=2000),
-    Work("enqueue", ("dramatiq",), nodes=1, slots=0, count=5000),
+    Work("due", ("hyperqueue",), nodes=1, slots=clients.COMMAND_SLOTS, count=1000),
+    Work("enqueue", ("dramatiq", "grpcio"), nodes=1, slots=0, count=5000),
     Work("worker", ("dramatiq",), nodes=3, slots=0, count=10_000),
 ]
 Row = dict[str, Any]
@@ -43,12 +44,13 @@ def start_redis(cluster: Cluster, port: int) -> str:
 def measure(work: Work, system: str, options: argparse.Namespace) -> tuple[float, float]:
     """Returns the rate and the client's CPU time per operation, for one run on new servers."""
     directory = Path(tempfile.mkdtemp(prefix=f"{work.name}-{system}.", dir=options.dir))
-    nodes, count = work.nodes if system == "carillon" else 0, options.count or work.count
+    nodes = work.nodes if system in ("carillon", "grpcio") else 0
+    count = options.count or work.count
     with Cluster(
         nodes, "--workers", work.slots, directory=directory, programs=options.bin, port=options.port
     ) as cluster:
         addresses = cluster.endpoints
-        if system == "carillon":
+        if nodes:
             cluster.machine_version = 10  # `--bin` may name release 0.4.0.
             cluster.start()
         elif system == "dramatiq":

@@ -11,8 +11,15 @@ enum { CARILLON_PROGRESS = CARILLON_DESCRIPTORS, CARILLON_REPORT, CARILLON_KEEPE
 // Like fork, with further flags of clone(2), but runs no atfork handlers.
 pid_t carillon_clone(long flags);
 
-// Chooses whether the next `carillon_clone` may leave out the heap and the shared libraries.
-void carillon_prepare_fork(bool is_small);
+// Unmaps the heap, the program's initialized variables, and all libraries except the C library.
+// `buffer` stays mapped, and is overwritten.
+void carillon_shrink(void *buffer, size_t size);
+
+// Makes this process die when its parent does.
+void carillon_die_with(pid_t parent);
+
+// Writes a `carillon_start_record`. Exits if nobody is waiting for the process any more.
+void carillon_send_record(int channel, int32_t stage, int32_t value);
 
 // Reports errno and the stage that failed, and exits.
 _Noreturn void carillon_fail(int channel, int32_t stage);
@@ -20,13 +27,25 @@ _Noreturn void carillon_fail(int channel, int32_t stage);
 // Moves the descriptors of `spawn` and the progress pipe to their numbers, and closes all others. This
 // must precede anything that may hang, because readers of the caller's pipes wait until every copy is
 // closed.
-void carillon_arrange_descriptors(const carillon_spawn_t *spawn, int channel);
+void carillon_arrange_descriptors(const carillon_spawn_t *spawn);
 
 // Confines this process, whose descriptors are already arranged, and runs the program.
 _Noreturn void carillon_exec(const carillon_spawn_t *spawn, pid_t parent);
 
 // Forks a keeper, and returns its pid or -1 with errno.
-pid_t carillon_start_keeper(const carillon_spawn_t *spawn, int channel);
+pid_t carillon_start_keeper(carillon_spawn_t *spawn);
+
+// Runs the keeper in a new child of the supervisor.
+_Noreturn void carillon_run_keeper(carillon_spawn_t *spawn, pid_t supervisor);
+
+// Runs `spawn->plain_command` and exits as the shell would. Returns if the program cannot be started, so
+// that the shell can deal with it. The second function must have been called before `carillon_shrink`.
+void carillon_run_plain_command(const carillon_spawn_t *spawn);
+void carillon_copy_signal_names(void);
+
+// Replaces the name and the command line inherited from the supervisor, so that neither operators nor
+// scripts mistake the process for one of the worker's.
+void carillon_set_title(const char *name, const char *title);
 
 // Starts the keeper's handler, and returns its pid or -1 with errno. This may block until the handler
 // has called execve or has exited.

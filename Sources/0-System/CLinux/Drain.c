@@ -4,34 +4,17 @@
 #include "AfterFork.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <string.h>
 #include <sys/prctl.h>
 #include <sys/signalfd.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-// Replaces the command line inherited from the supervisor, so that neither operators nor scripts
-// mistake the drain for one of the worker's processes.
-static void set_title(const char *title) {
-  prctl(PR_SET_NAME, "carillon-drain");
-  int file = open("/proc/self/cmdline", O_RDONLY | O_CLOEXEC);
-  if (file < 0) return;
-  char piece[4096];
-  size_t size = 0;
-  for (ssize_t count; (count = read(file, piece, sizeof piece)) > 0;) size += (size_t)count;
-  close(file);
-  if (size <= strlen(title)) return;
-  memset(program_invocation_name, 0, size);
-  memcpy(program_invocation_name, title, strlen(title));
-}
-
 void carillon_drain(const char *title) {
   signal(SIGUSR1, SIG_IGN);
   prctl(PR_SET_PDEATHSIG, 0, 0, 0, 0);
-  set_title(title);
+  carillon_set_title("carillon-drain", title);
   sigset_t children;
   sigemptyset(&children);
   sigaddset(&children, SIGCHLD);

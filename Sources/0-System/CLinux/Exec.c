@@ -11,13 +11,13 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static void send_record(int channel, int32_t stage, int32_t value) {
+void carillon_send_record(int channel, int32_t stage, int32_t value) {
   struct carillon_start_record record = {stage, value};
   if (write(channel, &record, sizeof record) != sizeof record) _exit(127);
 }
 
 static _Noreturn void fail_with_text(int channel, int32_t stage, const char *text) {
-  send_record(channel, stage, errno);
+  carillon_send_record(channel, stage, errno);
   ssize_t ignored = write(channel, text, strlen(text));
   (void)ignored;
   _exit(127);
@@ -25,8 +25,7 @@ static _Noreturn void fail_with_text(int channel, int32_t stage, const char *tex
 
 void carillon_fail(int channel, int32_t stage) { fail_with_text(channel, stage, ""); }
 
-// Makes this process die when its parent does.
-static void die_with(pid_t parent) {
+void carillon_die_with(pid_t parent) {
   prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
   // The parent may have died before the call above.
   if (getppid() != parent) _exit(127);
@@ -70,8 +69,9 @@ static void confine(const struct carillon_confinement *confinement, int channel)
   if (carillon_drop_rights(confinement, rules) != 0) carillon_fail(channel, CARILLON_STAGE_RIGHTS);
 }
 
-void carillon_arrange_descriptors(const carillon_spawn_t *spawn, int channel) {
+void carillon_arrange_descriptors(const carillon_spawn_t *spawn) {
   enum { COUNT = CARILLON_REPORT + CARILLON_KEEPER_DESCRIPTORS };
+  const int channel = spawn->progress;
   const struct carillon_release *release = &spawn->release;
   int sources[COUNT] = {
       [CARILLON_PROGRESS] = channel,
@@ -150,7 +150,7 @@ static void enter_directory(const carillon_spawn_t *spawn, bool is_hidden, int c
   errno = 0;
   if (!spawn->directory || (!is_hidden && chdir(spawn->directory) == 0)) return;
   if (!spawn->directory_is_optional) carillon_fail(channel, CARILLON_STAGE_DIRECTORY);
-  send_record(channel, CARILLON_STAGE_OPTIONAL_DIRECTORY, errno);
+  carillon_send_record(channel, CARILLON_STAGE_OPTIONAL_DIRECTORY, errno);
   if (chdir("/") != 0) carillon_fail(channel, CARILLON_STAGE_DIRECTORY);
 }
 
@@ -169,8 +169,8 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
   setsid();
   // This precedes the user switch, so that a root worker's signal also reaches setuid programs.
   if (spawn->report >= 0) carillon_arm_kill_switch(spawn->kill_switch, getpid());
-  send_record(channel, CARILLON_STAGE_PID, outer_pid(spawn));
-  if (spawn->dies_with_parent) die_with(parent);
+  carillon_send_record(channel, CARILLON_STAGE_PID, outer_pid(spawn));
+  if (spawn->dies_with_parent) carillon_die_with(parent);
   // A process that hangs must not hold its keeper's pipes open.
   close_own_descriptors(spawn, channel);
   if (carillon_take_groups(&spawn->confinement) != 0) carillon_fail(channel, CARILLON_STAGE_RIGHTS);
@@ -182,7 +182,7 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
   confine(&spawn->confinement, channel);
   if (spawn->confinement.user_namespace > 0) close(spawn->confinement.user_namespace);
   // Changing credentials clears the parent-death signal.
-  if (spawn->dies_with_parent) die_with(parent);
+  if (spawn->dies_with_parent) carillon_die_with(parent);
   if (spawn->resets_umask) umask(022);
   // A path through /proc/self/fd to a mount that `confine` held would reach the hidden files.
   close_own_descriptors(spawn, channel);
@@ -201,6 +201,7 @@ void carillon_exec(const carillon_spawn_t *request, pid_t parent) {
   if (spawn->permit_slot && !carillon_exchange(spawn->permit_slot, spawn->permit, 0)) {
     carillon_fail(channel, CARILLON_STAGE_PERMIT);
   }
+  if (spawn->plain_command) carillon_run_plain_command(spawn);
   execve(spawn->path, spawn->arguments, spawn->environment);
   bool lacks_interpreter = errno == ENOENT && access(spawn->path, F_OK) == 0;
   carillon_fail(channel, lacks_interpreter ? CARILLON_STAGE_INTERPRETER : CARILLON_STAGE_EXEC);

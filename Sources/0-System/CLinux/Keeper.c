@@ -113,15 +113,19 @@ static void arrange_keeper_descriptors(carillon_spawn_t *spawn) {
 // behind. The keeper lives until it is killed or released, so all its descendants belong to the
 // attempt, even if they change their session, name or environment. Like `carillon_exec`, it makes only
 // async-signal-safe calls.
-static _Noreturn void run_keeper(carillon_spawn_t *spawn, int channel, pid_t supervisor) {
-  if (!spawn->confinement.is_sandbox) watch_supervisor(supervisor);
+void carillon_run_keeper(carillon_spawn_t *spawn, pid_t supervisor) {
+  const int channel = spawn->progress;
+  if (!spawn->confinement.is_sandbox) {
+    watch_supervisor(supervisor);
+    carillon_send_record(channel, CARILLON_STAGE_KEEPER, getpid());
+  }
   prctl(PR_SET_NAME, "carillon-keeper");
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) carillon_fail(channel, CARILLON_STAGE_FORK);
   sigset_t release;
   sigemptyset(&release);
   sigaddset(&release, SIGUSR2);
   sigprocmask(SIG_BLOCK, &release, NULL);
-  carillon_arrange_descriptors(spawn, channel);
+  carillon_arrange_descriptors(spawn);
   spawn->kill_switch = open_kill_switch(spawn);
   pid_t handler = carillon_start_handler(spawn);
   if (handler < 0) carillon_fail(CARILLON_PROGRESS, CARILLON_STAGE_FORK);
@@ -170,12 +174,9 @@ static _Noreturn void run_keeper(carillon_spawn_t *spawn, int channel, pid_t sup
   }
 }
 
-pid_t carillon_start_keeper(const carillon_spawn_t *request, int channel) {
-  // The request itself may be on the heap.
-  carillon_spawn_t spawn = *request;
+pid_t carillon_start_keeper(carillon_spawn_t *spawn) {
   pid_t supervisor = getpid();
-  carillon_prepare_fork(!spawn.plan);
-  pid_t keeper = spawn.confinement.is_sandbox ? fork_sandbox(channel) : carillon_clone(0);
-  if (keeper == 0) run_keeper(&spawn, channel, supervisor);
+  pid_t keeper = spawn->confinement.is_sandbox ? fork_sandbox(spawn->progress) : carillon_clone(0);
+  if (keeper == 0) carillon_run_keeper(spawn, supervisor);
   return keeper;
 }

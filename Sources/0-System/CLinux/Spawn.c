@@ -2,12 +2,18 @@
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
+#include <signal.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
-pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress) {
-  if (spawn->report >= 0) return carillon_start_keeper(spawn, progress);
+pid_t carillon_clone(long flags) {
+  return (pid_t)syscall(SYS_clone, flags | SIGCHLD, NULL, NULL, NULL, NULL);
+}
+
+pid_t carillon_spawn(carillon_spawn_t *spawn) {
+  if (spawn->report >= 0) return carillon_start_keeper(spawn);
   pid_t parent = getpid(), child = fork();
   if (child != 0) return child;
-  carillon_arrange_descriptors(spawn, progress);
+  carillon_arrange_descriptors(spawn);
   carillon_exec(spawn, parent);
 }

@@ -4,9 +4,10 @@ import Units
 /// output filter such as `tee` may still have lines to write. The time is short, because a daemon
 /// cannot be told apart from such a filter.
 struct Finishing: Equatable {
-  private let began: Monotonic
+  private var began: Monotonic
   private let quietTime: TimeSpan
-  private let latestEnd: Monotonic
+  /// The time at which the attempt ends regardless.
+  var deadline: Monotonic
   private var lastOutput: Monotonic
   /// The next time to check whether any process is left.
   private(set) var checkAt: Monotonic
@@ -14,15 +15,21 @@ struct Finishing: Equatable {
   /// Processes that keep writing get this many times the quiet time.
   static let maxExtension: Int64 = 5
 
-  /// - Parameter deadline: the time at which the attempt ends regardless.
   init(quietTime: TimeSpan, deadline: Monotonic, now: Monotonic) {
     self.quietTime = quietTime
-    latestEnd = min(deadline, now + quietTime * Finishing.maxExtension)
+    self.deadline = deadline
     (began, lastOutput, checkAt) = (now, now, now)
   }
 
   /// The time at which the remaining processes are killed.
-  var end: Monotonic { min(latestEnd, lastOutput + quietTime) }
+  var end: Monotonic {
+    min(deadline, began + quietTime * Finishing.maxExtension, lastOutput + quietTime)
+  }
+
+  /// Postpones the beginning of this time, because the job's own program is still running.
+  mutating func postpone(_ now: Monotonic) {
+    (began, lastOutput, checkAt) = (now, now, min(deadline, now + .milliseconds(20)))
+  }
 
   mutating func noteOutput(_ now: Monotonic) { lastOutput = now }
 

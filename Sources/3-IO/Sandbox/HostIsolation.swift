@@ -1,3 +1,4 @@
+import CLinux
 import Units
 
 /// Determines how much isolation this host supports. The host is tested once. After that, a handler
@@ -24,10 +25,10 @@ struct HostIsolation {
     start.sandbox = sandbox
     do {
       // A seccomp filter may kill the process instead of returning an error.
-      let signal = try Kernel.test(
-        Confinement(
-          mounts: try mounts(for: start, temporary: nil), sandbox: sandbox,
-          hidesProcesses: Kernel.isRoot, forbidsPrivileges: true))
+      let confinement = Confinement(
+        mounts: try mounts(for: start, temporary: nil), sandbox: sandbox,
+        hidesProcesses: Kernel.isRoot, forbidsPrivileges: true)
+      let signal = try Kernel.test(Kernel.Spawn(confinement: confinement)).signal
       return signal == 0
         ? nil : "the test process was killed by signal \(signal) while it was creating namespaces"
     } catch {

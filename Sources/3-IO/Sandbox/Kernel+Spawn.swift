@@ -7,8 +7,10 @@ extension Kernel {
   struct Spawn {
     /// The program and its arguments. If empty, the process only tests whether the rest of the
     /// setup works.
-    var arguments: [String]
-    var environment: [String]
+    var arguments: [String] = []
+    var environment: [String] = []
+    /// The words to run instead of the shell in `arguments`, if a fork server starts the process.
+    var plainCommand: [String]?
     var directory: String?
     /// Whether the process starts in `/` if it cannot enter `directory`.
     var directoryIsOptional = false
@@ -16,7 +18,7 @@ extension Kernel {
     var programRole = ""
     /// The descriptors that become 0 to 9 in the new process. A value of -1 leaves that descriptor
     /// closed.
-    var descriptors: [Int32]
+    var descriptors: [Int32] = []
     var groups = ControlGroups.Membership()
     var limits: [Limit] = []
     var diesWithParent = false
@@ -46,14 +48,20 @@ extension Kernel {
   static func spawn(_ request: Spawn, within timeout: TimeSpan = .minutes(10)) throws(Failure)
     -> Int32
   {
-    var start = try beginSpawn(request)
+    try finish(try beginSpawn(request), within: timeout)
+  }
+
+  private static func finish(_ start: ProcessStart, within timeout: TimeSpan) throws(Failure)
+    -> Int32
+  {
+    var start = start
     let end = now() + timeout
     while true {
       switch start.read() {
       case .running: return start.child
       case .failed(let failure):
         kill(start.child, SIGKILL)
-        _ = wait(start.child)
+        if start.child > 0 { _ = wait(start.child) }
         throw failure
       case .pending where now() >= end:
         // The child may be stuck in the kernel, so do not wait for it.
@@ -69,36 +77,34 @@ extension Kernel {
     }
   }
 
-  /// Starts a process without a program under a keeper, and waits for both to end. Returns the
-  /// signal that killed the process, or 0.
-  static func test(_ confinement: Confinement) throws(Failure) -> Int32 {
+  /// Starts a process under a keeper, waits for both to end, and returns how the process ended.
+  static func test(_ request: Spawn, through server: ForkServer? = nil) throws(Failure)
+    -> carillon_end
+  {
     let pipe = try pipe()
     defer { close(pipe.read) }
-    var request = Spawn(arguments: [], environment: [], descriptors: [], report: pipe.write)
-    request.confinement = confinement
+    var request = request
+    request.report = pipe.write
     let keeper: Int32
     do {
       defer { close(pipe.write) }
-      keeper = try spawn(request, within: .seconds(30))
+      keeper = try finish(try beginSpawn(request, through: server), within: .seconds(30))
     }
     let end = readEnd(pipe.read) ?? .killed
     kill(keeper, SIGKILL)
-    _ = wait(keeper)
+    if keeper > 0 { _ = wait(keeper) }
     // Outside a sandbox, the test process has now become a child of this process.
-    if confinement.sandbox == nil, end.pid > 0 { _ = wait(end.pid) }
-    return end.signal
+    if request.confinement.sandbox == nil, end.pid > 0 { _ = wait(end.pid) }
+    return end
   }
 
-  /// Makes this process fork small keepers from now on, if they work on this host.
-  static func useSmallKeepers() {
-    guard carillon_use_small_forks(true), (try? test(Confinement())) != 0 else { return }
-    _ = carillon_use_small_forks(false)
-  }
-
-  /// Forks a process and returns immediately.
-  static func beginSpawn(_ request: Spawn) throws(Failure) -> ProcessStart {
+  /// Forks a process, or sends the request to `server` if that can take it, and returns immediately.
+  /// Only a request with a keeper may name a server.
+  static func beginSpawn(_ request: Spawn, through server: ForkServer? = nil) throws(Failure)
+    -> ProcessStart
+  {
     // The parent owns these copies. The child sees them in its copy of memory until execve.
-    let memory = unsafe CMemory()
+    let memory = unsafe CMemory(after: server?.request)
     defer { unsafe withExtendedLifetime(memory) {} }
     var spawn = unsafe carillon_spawn_t()
     if let path = request.arguments.first { unsafe spawn.path = memory.text(path) }
@@ -138,7 +144,18 @@ extension Kernel {
     }
     let progress = try pipe()
     defer { close(progress.write) }
-    let child = unsafe carillon_spawn(&spawn, progress.write)
+    setNonblocking(progress.read)
+    unsafe spawn.progress = progress.write
+    if let server, unsafe spawn.plan == nil, request.confinement.sandbox == nil {
+      unsafe server.request.pointee = spawn
+      if let words = request.plainCommand {
+        unsafe server.request.pointee.plain_command = memory.texts(words)
+      }
+      if let size = unsafe memory.requestSize, server.send(size: size) {
+        return ProcessStart(child: 0, descriptor: progress.read, subject: .init(request))
+      }
+    }
+    let child = unsafe carillon_spawn(&spawn)
     guard child > 0 else {
       let stage =
         request.confinement.sandbox == nil ? CARILLON_STAGE_FORK : CARILLON_STAGE_NAMESPACE
@@ -146,7 +163,6 @@ extension Kernel {
       close(progress.read)
       throw ProcessStart.Subject(request).failure(at: stage, number)
     }
-    setNonblocking(progress.read)
     return ProcessStart(child: child, descriptor: progress.read, subject: .init(request))
   }
 
@@ -194,28 +210,27 @@ extension Kernel {
   }
 }
 
-/// Holds copies of values for C, and frees them when it is deallocated. The copies have their own
-/// mappings, because a keeper does not inherit the heap.
+/// Holds copies of values for C until it is deallocated. They follow a fork server's request, as far as
+/// they fit into its mapping.
 @unsafe private final class CMemory {
-  private var blocks: [(start: UnsafeMutableRawPointer, size: Int)] = unsafe []
-  /// The number of bytes in use in the last block.
-  private var used = 0
+  private let request: UnsafeMutableRawPointer?
+  private var used = unsafe MemoryLayout<carillon_spawn_t>.stride
+  private var allocations: [UnsafeMutableRawPointer] = unsafe []
   var plan: (() throws(Kernel.Failure) -> Confinement.Plan)?
 
+  init(after request: UnsafeMutableRawPointer?) { unsafe self.request = request }
+
+  /// The size of the request with all copies, or nil if some did not fit.
+  var requestSize: Int? { unsafe allocations.isEmpty ? used : nil }
+
   private func allocate(_ count: Int) -> UnsafeMutableRawPointer {
-    let aligned = (count + 15) & ~15
-    if let block = unsafe blocks.last, unsafe used + aligned <= block.size {
+    let aligned = (count + 7) & ~7
+    if let request = unsafe request, unsafe used + aligned <= CARILLON_MAX_REQUEST {
       defer { unsafe used += aligned }
-      return unsafe block.start + used
+      return unsafe request + used
     }
-    let size = max(aligned, 65_536)
-    let start = unsafe mmap(nil, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0)
-    guard let start = unsafe start, Int(bitPattern: start) != -1 else {
-      // Every other allocation in Swift also ends the process when it fails.
-      fatalError("out of memory")
-    }
-    unsafe blocks.append((start, size))
-    unsafe used = aligned
+    let start = UnsafeMutableRawPointer.allocate(byteCount: count, alignment: 8)
+    unsafe allocations.append(start)
     return unsafe start
   }
 
@@ -237,8 +252,8 @@ extension Kernel {
   }
 
   deinit {
-    for index in unsafe blocks.indices {
-      _ = unsafe munmap(blocks[index].start, blocks[index].size)
-    }
+    for index in unsafe allocations.indices { unsafe allocations[index].deallocate() }
+    // The next request must not carry this one's secrets in its padding.
+    unsafe request?.initializeMemory(as: UInt8.self, repeating: 0, count: used)
   }
 }

@@ -235,6 +235,12 @@ enum Kernel {
     if leader > 1 { _ = Glibc.kill(-leader, signal) }
   }
 
+  /// Whether this is a child that has not been reaped.
+  static func isChild(_ pid: Int32) -> Bool {
+    var status = unsafe siginfo_t()
+    return unsafe pid > 0 && waitid(P_PID, id_t(pid), &status, WEXITED | WNOHANG | WNOWAIT) == 0
+  }
+
   /// Reaps one ended child. Returns its pid, or nil if none has ended.
   static func reap() -> Int32? {
     let pid = carillon_reap()

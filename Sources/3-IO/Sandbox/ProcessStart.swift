@@ -10,6 +10,8 @@ struct ProcessStart {
     /// The process is running its program, or was killed before it got that far.
     case running
     case failed(Kernel.Failure)
+
+    var isPending: Bool { if case .pending = self { true } else { false } }
   }
 
   /// The parts of the request that error messages refer to.
@@ -25,8 +27,9 @@ struct ProcessStart {
     }
   }
 
-  /// The pid of this process's child, which is the keeper if there is one.
-  let child: Int32
+  /// The pid of this process's child, which is the keeper if there is one. It is 0 until a keeper that a
+  /// fork server starts has reported.
+  private(set) var child: Int32
   /// The pipe on which the process reports its start. `read` closes it after success or failure.
   let descriptor: Int32
   private let subject: Subject
@@ -46,6 +49,10 @@ struct ProcessStart {
   mutating func read() -> State {
     while true {
       switch Kernel.read(descriptor, limit: 4_096, into: &received) {
+      case .bytes where child == 0:
+        // The keeper's record comes first.
+        var reader = ByteReader(received.dropFirst(4))
+        child = reader.littleEndian(UInt32.self).map(Int32.init(bitPattern:)) ?? 0
       case .bytes: continue
       case .wouldBlock: return .pending
       case .end, .failed:
@@ -60,6 +67,7 @@ struct ProcessStart {
     while let kind = reader.littleEndian(UInt32.self), let bits = reader.littleEndian(UInt32.self) {
       let (stage, value) = (carillon_stage(kind), Int32(bitPattern: bits))
       switch stage {
+      case CARILLON_STAGE_KEEPER: break
       case CARILLON_STAGE_PID: pid = value
       case CARILLON_STAGE_OPTIONAL_DIRECTORY:
         warning =

@@ -39,18 +39,33 @@ struct RunningAttempt {
     var used: UInt64 = 0
   }
 
+  /// What a keeper is started with. The descriptors stay open as long as this object exists.
+  final class KeeperRequest {
+    let spawn: Kernel.Spawn
+    private let descriptors: [Int32]
+
+    init(_ spawn: Kernel.Spawn, closing descriptors: [Int32]) {
+      (self.spawn, self.descriptors) = (spawn, descriptors)
+    }
+
+    deinit { descriptors.forEach(Kernel.close) }
+  }
+
   let start: HandlerStart
   /// The handler's pid. It is not reused as long as the keeper lives, unless the attempt waits for
   /// its background processes. It is 0 while the attempt is `starting`.
   var pid: Int32 = 0
   /// Set until the handler is running its program or has failed to start.
   var starting: ProcessStart?
+  /// Set until the fork server's keeper has reported, so that the supervisor can fork it instead.
+  var request: KeeperRequest?
   /// The reason why the handler could not be started.
   var refusal: String?
   /// The time at which the attempt's processes were first sent SIGKILL.
   var killedAt: Monotonic?
-  /// The pid of the keeper, or 0 once it has exited. The keeper is the parent of the handler and of
-  /// all processes that the handler leaves behind, so all its descendants belong to this attempt.
+  /// The pid of the keeper, or 0 before it has reported and once it has exited. The keeper is the parent
+  /// of the handler and of all processes that the handler leaves behind, so all its descendants belong to
+  /// this attempt.
   var keeper: Int32
   /// The pipe on which the keeper reports how the handler ended.
   let keeperReport: Int32

@@ -79,13 +79,20 @@ extension SupervisorLoop {
       Kernel.setNonblocking(keeperReport)
       spawn.report = pipe.write
       let began = Kernel.now()
-      let process = try Kernel.beginSpawn(spawn)
+      if start.isCommand, runsPlainCommands {
+        spawn.plainCommand = PlainCommand.words(of: spawn.arguments, environment: spawn.environment)
+      }
+      let process = try Kernel.beginSpawn(spawn, through: forkServer)
       let samplesMemory = start.limits.memory != .zero && !groups.limitsMemory
       (start.environment, start.secretFiles, start.descriptors) = ([], [:], [:])
       var attempt = RunningAttempt(
         start: start, process: process, keeperReport: keeperReport, channels: channels,
         memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
         now: began)
+      if process.child == 0 {
+        attempt.request = RunningAttempt.KeeperRequest(spawn, closing: childDescriptors)
+        childDescriptors = []
+      }
       attempt.secrets = secrets
       attempt.reuse = calls.map { RunningAttempt.Reuse(channel: $0) }
       attempt.space = space.map { RunningAttempt.SpaceMeter(initial: $0) }
@@ -103,29 +110,39 @@ extension SupervisorLoop {
     }
   }
 
-  /// Reports the attempts whose handlers are now running their programs. An attempt that failed to
-  /// start is cleaned up like any other, and is then reported as refused.
-  mutating func readStarts(_ ready: Set<Int32>) {
-    for index in attempts.indices {
-      guard var process = attempts[index].starting, ready.contains(process.descriptor) else {
-        continue
+  /// Reports an attempt whose handler is now running its program. An attempt that failed to start is
+  /// cleaned up like any other, and is then reported as refused.
+  mutating func readStart(_ index: Int) {
+    guard var process = attempts[index].starting else { return }
+    var state = process.read()
+    if let request = attempts[index].request, process.child > 0 || !state.isPending {
+      attempts[index].request = nil
+      if process.child == 0, attempts[index].phase == .running {
+        // The fork server has dropped the request, so nothing has run yet.
+        do {
+          (process, state) = (try Kernel.beginSpawn(request.spawn), .pending)
+        } catch {
+          state = .failed(error)
+        }
       }
-      let (state, number) = (process.read(), attempts[index].start.attempt)
-      // The attempt may have been killed before its keeper had created the handler.
-      if attempts[index].phase == .killed { attempts[index].sampleAt = .zero }
-      if case .pending = state {
-        attempts[index].starting = process
-        continue
-      }
-      (attempts[index].starting, attempts[index].pid) = (nil, process.pid)
-      guard attempts[index].phase == .running else { continue }
-      if case .failed(let failure) = state {
-        attempts[index].refusal = failure.description
-        continue
-      }
-      report(.started(attempt: number, pid: process.pid))
-      if let warning = process.warning { report(.warning(attempt: number, message: warning)) }
+      // A keeper that died at once may already have been reaped.
+      attempts[index].keeper = Kernel.isChild(process.child) ? process.child : 0
     }
+    // The attempt may have been killed before its keeper had created the handler.
+    if attempts[index].phase == .killed { attempts[index].sampleAt = .zero }
+    if state.isPending {
+      attempts[index].starting = process
+      return
+    }
+    (attempts[index].starting, attempts[index].pid) = (nil, process.pid)
+    guard attempts[index].phase == .running else { return }
+    if case .failed(let failure) = state {
+      attempts[index].refusal = failure.description
+      return
+    }
+    let number = attempts[index].start.attempt
+    report(.started(attempt: number, pid: process.pid))
+    if let warning = process.warning { report(.warning(attempt: number, message: warning)) }
   }
 
   private func limits(_ limits: HandlerLimits, limitsCPUTime: Bool) -> [Kernel.Limit] {
@@ -254,7 +271,13 @@ extension SupervisorLoop {
 
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
   mutating func stop(_ index: Int, _ reason: HandlerEndReason, grace: TimeSpan) {
-    if case .finishing = attempts[index].phase { return attempts[index].beginCleanUp() }
+    if case .finishing(var finishing) = attempts[index].phase {
+      guard attempts[index].reason != nil else { return attempts[index].beginCleanUp() }
+      finishing.deadline = min(finishing.deadline, Kernel.now() + grace)
+      attempts[index].phase = .finishing(finishing)
+      return
+    }
+    if attempts[index].request != nil { readStart(index) }
     if attempts[index].starting != nil {
       // A handler that has not started yet needs no grace period.
       guard let pid = unreportedHandler(index) else { return kill(index, reason) }
@@ -285,7 +308,8 @@ extension SupervisorLoop {
   /// `starting`. On a busy host, the keeper may close the progress pipe much later.
   private func unreportedHandler(_ index: Int) -> Int32? {
     ProcessTable.children(of: attempts[index].keeper).first.flatMap {
-      ProcessTable.entry($0)?.isFork == false ? $0 : nil
+      // The parent of a plain command remains a fork.
+      ProcessTable.tree(from: $0).contains { !$0.isFork } ? $0 : nil
     }
   }
 
@@ -303,6 +327,10 @@ extension SupervisorLoop {
     case .killed: return
     }
     let start = attempts[index].start
+    attempts[index].phase = .killed
+    if attempts[index].request != nil { readStart(index) }
+    // The fork server must not start the handler after its lease has expired.
+    if attempts[index].request != nil { forkServer?.stop() }
     if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1),
       unreportedHandler(index) == nil
     {
@@ -315,7 +343,6 @@ extension SupervisorLoop {
         + (start.sandbox == nil ? "" : ", the directories in PATH and the user's home directory")
       report(.warning(attempt: start.attempt, message: message))
     }
-    attempts[index].phase = .killed
     sendKill(index, Kernel.now())
   }
 
@@ -360,8 +387,8 @@ extension SupervisorLoop {
   /// Returns the live processes that must be gone before the attempt ends.
   ///
   /// Each attempt's keeper adopts all orphans below it, so every process that the attempt started
-  /// is a descendant of the keeper. Any other descendant of the supervisor that is neither a
-  /// measurement nor a drain has lost its keeper, and belongs to no attempt.
+  /// is a descendant of the keeper. A process that the supervisor has adopted has lost its keeper,
+  /// and belongs to no attempt.
   private func remainingProcesses(_ index: Int) -> Set<Int32> {
     var found = Set(
       groups.members(attempts[index].start.attempt).filter {
@@ -372,12 +399,11 @@ extension SupervisorLoop {
     return found
   }
 
-  /// The processes that the supervisor has adopted.
+  /// The processes that the supervisor has adopted. Its own forks, such as keepers, stay in its session,
+  /// which no handler can enter.
   var unknownChildren: [Int32] {
     ProcessTable.children(of: identity.pid).filter { child in
-      !attempts.contains { $0.keeper == child } && !measurements.contains(child)
-        && !abandoned.contains(child) && !exitingKeepers.contains(child)
-        && !background.drains.contains(child)
+      getsid(child) != getsid(0) && !abandoned.contains(child) && !background.drains.contains(child)
     }
   }
 

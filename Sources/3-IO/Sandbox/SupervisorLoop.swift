@@ -28,6 +28,9 @@ struct SupervisorLoop {
   /// The time for which the timer is set, or nil once it has fired.
   private var timerTime: Monotonic?
   var groups: ControlGroups
+  private(set) var forkServer: ForkServer?
+  /// Whether plain commands start without a shell.
+  let runsPlainCommands: Bool
   var background: BackgroundProcesses
   var attempts: [RunningAttempt] = []
   /// The children that measure memory or disk space, until they are reaped.
@@ -35,7 +38,7 @@ struct SupervisorLoop {
   /// Killed processes of ended attempts that are still stuck in the kernel, until they are reaped.
   var abandoned: Set<Int32> = []
   /// The killed keepers of attempts that ended alone, until they are reaped.
-  private(set) var exitingKeepers: Set<Int32> = []
+  private var exitingKeepers: Set<Int32> = []
   /// The time at which all attempts are killed unless the lease is renewed. Nothing starts before
   /// the first lease.
   var lease = Monotonic.zero
@@ -63,6 +66,9 @@ struct SupervisorLoop {
     // Any children at this point are test processes that did not start in time and have been
     // killed.
     abandoned = Set(ProcessTable.children(of: identity.pid))
+    // The server starts only now, so that it inherits the control group to which this process has moved.
+    forkServer = ForkServer()
+    runsPlainCommands = forkServer.map(PlainCommand.matchesShell) ?? false
     Kernel.setNonblocking(commands)
     Kernel.setNonblocking(reports)
   }
@@ -86,7 +92,10 @@ struct SupervisorLoop {
       }
       let ready = Set(set.lazy.filter { $0.revents != 0 }.map(\.fd))
       if ready.contains(signals) { reap() }
-      readStarts(ready)
+      for index in attempts.indices where ready.contains(attempts[index].starting?.descriptor ?? -1)
+      {
+        readStart(index)
+      }
       readMeasurements()
       readEnds(ready)
       // Data that is not read in this turn can still be read in the next one.
@@ -96,6 +105,7 @@ struct SupervisorLoop {
       enforceDeadlines(now)
       finish()
     }
+    forkServer = nil
     for keeper in exitingKeepers { _ = Kernel.wait(keeper) }
     reap()
     groups.removeAll()
@@ -215,6 +225,7 @@ struct SupervisorLoop {
     var hasLostDrain = false
     while let pid = Kernel.reap() {
       if let index = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[index].keeper = 0 }
+      forkServer?.reaped(pid)
       measurements.remove(pid)
       abandoned.remove(pid)
       exitingKeepers.remove(pid)
@@ -223,7 +234,8 @@ struct SupervisorLoop {
     guard hasLostDrain else { return }
     // The processes of a killed drain are adopted here. They cannot be told apart from those of a
     // killed keeper.
-    if attempts.allSatisfy({ ProcessTable.entry($0.keeper)?.isAlive ?? false }) {
+    if attempts.allSatisfy({ $0.request != nil || ProcessTable.entry($0.keeper)?.isAlive == true })
+    {
       background.add(drains: unknownChildren)
     }
     groups.removeBackgroundLeaf()
@@ -284,7 +296,13 @@ struct SupervisorLoop {
     if !hasRoom || attempt.channels.contains(where: { attempt.readLimit(for: $0) == 0 }) {
       finishing.noteOutput(now)
     }
-    if now >= finishing.checkAt {
+    // A shell dies from SIGTERM at once, but its programs are owed the whole grace period.
+    if now >= finishing.checkAt, attempt.reason != nil, !attempt.endedAlone,
+      now < finishing.deadline,
+      processes(of: index).contains(where: { $0.group == attempt.pid })
+    {
+      finishing.postpone(now)
+    } else if now >= finishing.checkAt {
       guard now < finishing.end, hasProcesses(index) else { return attempts[index].beginCleanUp() }
       finishing.noteCheck(now)
     }

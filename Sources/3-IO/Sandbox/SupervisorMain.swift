@@ -37,7 +37,6 @@ public enum SupervisorMain {
     let background = BackgroundProcesses(supervisor: identity, workerDirectory: arguments[2])
     _ = OrphanedProcesses.kill(of: identity, background)
     SharedMemorySecrets.removeOrphans(of: identity)
-    Kernel.useSmallKeepers()
     var loop = SupervisorLoop(
       commands: 0, reports: 1, identity: identity, background: background,
       controlGroups: options.controlGroups, permits: permits,

@@ -73,10 +73,10 @@ import Units
         #expect(try fixture.run(script) { $0.keepsBackground = true }.exitCode == 0)
       }
     }
-    #expect(SupervisorFixture.waitUntilGone(ProcessTable.children(of: supervisor)))
+    #expect(SupervisorFixture.waitUntilGone(fixture.children))
     _ = try fixture.run("true")
     // A keeper reports the end of its run before it exits.
-    #expect(SupervisorFixture.waitUntil { ProcessTable.children(of: supervisor).isEmpty })
+    #expect(SupervisorFixture.waitUntil { fixture.children.isEmpty })
     #expect(
       SupervisorFixture.waitUntil {
         Kernel.names(in: "/proc/\(supervisor)/fd").count <= descriptors

@@ -81,6 +81,27 @@ import Units
     }
   }
 
+  /// The shell dies from SIGTERM at once, while its program cleans up in silence.
+  @Test(arguments: ["exec /bin/sh program", "/bin/sh program", "/bin/sh program; true"])
+  func aProgramGetsItsWholeGracePeriodHoweverItIsStarted(_ command: String) throws {
+    let fixture = try SupervisorFixture()
+    try "trap 'sleep $PAUSE; echo done; exit' TERM; echo up; while :; do sleep 0.01; done"
+      .write(toFile: fixture.directory + "/program", atomically: true, encoding: .utf8)
+    for (pause, lastGrace) in [("0.5", Self.long), ("600", .milliseconds(50))] {
+      let attempt = try fixture.start(command) {
+        $0.environment.append("PAUSE=" + pause)
+        $0.isCommand = true
+      }
+      _ = try fixture.firstOutput(of: attempt)
+      try fixture.supervisor.send(.terminate(attempt: attempt, grace: Self.long))
+      // The end of another attempt shows that the first request has taken effect.
+      _ = try fixture.run("true")
+      try fixture.supervisor.send(.terminate(attempt: attempt, grace: lastGrace))
+      #expect(try fixture.end(of: attempt).reason == .terminated)
+      #expect(fixture.text(attempt, .output) == (pause == "600" ? "up\n" : "up\ndone\n"))
+    }
+  }
+
   @Test func limitsHoldWhileProcessesFinish() throws {
     let fixture = try SupervisorFixture(controlGroups: false)
     let end = try fixture.run(LimitTests.allocating(200) + " &") {

@@ -6,33 +6,13 @@ import Units
 @testable import Sandbox
 
 @Suite struct KeeperTests {
-  /// A measurement and a sandbox need complete forks, which take turns with the small ones.
-  @Test(
-    .enabled(if: TestHost.hasSandbox && !HostFiles.isFile("/etc/ld.so.preload")),
-    arguments: TestHost.User.allCases)
-  func keepersLackSharedLibrariesAlsoAfterCompleteForks(_ user: TestHost.User) throws {
-    let node = try TestHost(user).node()
-    for sandbox in [nil, SandboxPolicy()] {
-      let full = try node.run("head -c 2000000 /dev/urandom > $(mktemp -p .)") {
-        $0.place(2, sandbox: sandbox)
-        $0.limits.scratch = .mebibytes(1)
-      }
-      #expect(full.reason == .scratch)
-      let attempt = try node.start("echo $PPID; exec sleep 600") { $0.place() }
-      let keeper = try #require(SupervisorFixture.pids(node.firstOutput(of: attempt)).first)
-      let maps = String(decoding: Kernel.contents("/proc/\(keeper)/maps") ?? [], as: UTF8.self)
-      #expect(maps.contains("libc.so") && !maps.contains("libstdc++"), "\(maps)")
-      #expect(
-        Kernel.contents("/proc/\(keeper)/oom_score_adj")
-          == Kernel.contents("/proc/self/oom_score_adj"))
-    }
-  }
-
   enum Interruption: CaseIterable { case cancel, timeout, lostLease, workerDies, supervisorDies }
 
   /// A file lease on the program blocks `execve`, as a hanging file system does.
-  @Test(arguments: Interruption.allCases)
-  func aBlockedStartDelaysNothingAndCanBeInterrupted(_ interruption: Interruption) throws {
+  @Test(arguments: Interruption.allCases, [false, true])
+  func aBlockedStartDelaysNothingAndCanBeInterrupted(_ interruption: Interruption, asCommand: Bool)
+    throws
+  {
     let folder = try TemporaryDirectory()
     let program = folder.path + "/true"
     let holder = try SupervisorFixture(controlGroups: false, in: folder)
@@ -51,13 +31,15 @@ import Units
 
     // A killed supervisor would leave its control groups behind.
     let fixture = try SupervisorFixture(controlGroups: interruption != .supervisorDies)
-    let attempt = try fixture.start([program]) { $0.readable = [folder.path] }
+    let attempt = try fixture.start(asCommand ? ["/bin/sh", "-c", program] : [program]) {
+      ($0.readable, $0.isCommand) = ([folder.path], asCommand)
+    }
     _ = try holder.await { report -> Bool? in
       if case .output(_, .error, _, _, _) = report { true } else { nil }
     }
     let supervisor = fixture.supervisor
-    let pids = ProcessTable.tree(from: supervisor.pid).dropFirst().map(\.pid)
-    #expect(pids.count == 2)
+    let pids = fixture.children.flatMap { ProcessTable.tree(from: $0) }.map(\.pid)
+    #expect(pids.count == (asCommand ? 3 : 2))
     #expect(try fixture.run("exit 3").exitCode == 3)
 
     switch interruption {

@@ -40,11 +40,12 @@ import Units
     let supervisor = fixture.supervisor.pid
     let script = "timeout 600 sh -c 'echo $$; exec sleep 600' &\n\(KillTests.processTree); wait"
     let (pids, keeper) = try (pids(6, of: fixture.start(script), fixture), keeper(fixture))
+    // Three switches have two sockets each, and the fork server has one.
     let hasSampled = SupervisorFixture.waitUntil {
       Kernel.names(in: "/proc/\(supervisor)/fd").count {
         $0 != "2"
           && Kernel.target(ofLink: "/proc/\(supervisor)/fd/\($0)")?.hasPrefix("socket:") == true
-      } == 6
+      } == (SupervisorFixture.hasForkServer ? 7 : 6)
     }
     // After another attempt, the supervisor has certainly finished that sample.
     try #require(try fixture.run("true").exitCode == 0 && hasSampled)

@@ -112,12 +112,14 @@ void carillon_close_kill_switch(struct carillon_kill_switch kill_switch);
 // Atomically replaces `expected` by `desired`. Returns false if the slot holds another value.
 bool carillon_exchange(uint64_t *slot, uint64_t expected, uint64_t desired);
 
-// The process to start. All pointers are only read during the call. They must not point into the heap,
-// which a keeper may lack (see `carillon_use_small_forks`).
+// The process to start. All pointers are only read during the call.
 typedef struct carillon_spawn_t {
   const char *path;          // NULL: the process exits instead of running a program
   char *const *arguments;    // ends with NULL
   char *const *environment;  // ends with NULL
+  // If set, `path` is a shell and these are the words of its command, which the process runs without the
+  // shell. Only requests to a fork server may have them.
+  char *const *plain_command;
   const char *directory;     // NULL: the caller's working directory
   bool directory_is_optional;  // if `directory` cannot be entered, report that and start in /
   // `directory` cannot be entered if it is within a hidden path and not within a shown path. Both lists
@@ -131,6 +133,7 @@ typedef struct carillon_spawn_t {
   int32_t limit_count;
   int32_t dies_with_parent;  // SIGKILL when the calling thread ends
   int32_t adjusts_oom;       // sets oom_score_adj to 500, so it is killed before the supervisor
+  int32_t progress;          // the write end of a close-on-exec pipe (see `carillon_spawn`)
   int32_t report;            // the write end of the keeper's report pipe (see below); -1: no keeper
   bool waits_for_all;        // the keeper reports once all processes have ended
   bool resets_umask;         // sets the umask to 022
@@ -148,6 +151,7 @@ typedef struct carillon_spawn_t {
 
 // The subject of a `carillon_start_record`. FORK and all later values name the step that failed.
 enum carillon_stage {
+  CARILLON_STAGE_KEEPER,              // `value` is the pid of the keeper, unless that is in a sandbox
   CARILLON_STAGE_PID,                 // `value` is the pid of the process
   CARILLON_STAGE_OPTIONAL_DIRECTORY,  // like DIRECTORY, but the start continues
   CARILLON_STAGE_FORK,
@@ -174,17 +178,29 @@ struct carillon_start_record {
 // Starts a process in its own session with default signal handling, without waiting for it. Returns the
 // pid of the caller's new child, or -1 with errno.
 //
-// The process writes records to `progress`, the write end of a close-on-exec pipe. The pipe therefore
-// closes when execve succeeds, or after a failure record.
+// The process writes records to `progress`. That pipe closes when execve succeeds, or after a failure
+// record.
 //
 // If `report` is set, the child is a keeper, which starts the process. The keeper adopts all processes
 // that the program leaves behind, and kills them if the caller dies.
-pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress);
+pid_t carillon_spawn(carillon_spawn_t *spawn);
 
-// Sets whether keepers without a `plan` are forked without the caller's heap and without shared libraries
-// other than the C library. Returns whether they are, which also depends on how the program was loaded.
-// The caller must be single-threaded.
-bool carillon_use_small_forks(bool wanted);
+enum { CARILLON_MAX_REQUEST = 128 << 10 };
+
+// Whether a fork server can work, which depends on how the program was loaded.
+bool carillon_can_shrink(void);
+
+// Starts a fork server, and sets the socket for its requests. Returns its pid, or -1. `request` is a
+// private mapping of CARILLON_MAX_REQUEST bytes. The caller must be single-threaded.
+pid_t carillon_start_fork_server(int32_t *socket, carillon_spawn_t *request);
+
+// Like `carillon_spawn` with a keeper and without a `plan`, but leaves the fork to the server. The first
+// `size` bytes of the server's `request` mapping must contain the request and all that it points to, except
+// shared memory. Returns false if the request was not sent.
+//
+// The keeper becomes a child of the caller, and its first record has its pid. If `progress` closes without
+// that record, nothing was started.
+bool carillon_request_keeper(int32_t socket, carillon_spawn_t *request, size_t size);
 
 // Creates a user namespace that maps only the caller's user and group. Returns a close-on-exec
 // descriptor for it, or -1. The caller must be single-threaded.
