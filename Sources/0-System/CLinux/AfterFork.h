@@ -11,7 +11,7 @@ enum { CARILLON_PROGRESS = CARILLON_DESCRIPTORS, CARILLON_REPORT, CARILLON_KEEPE
 // Like fork, with further flags of clone(2), but runs no atfork handlers.
 pid_t carillon_clone(long flags);
 
-// Unmaps the heap, the program's initialized variables, and all libraries except the C library.
+// Discards the heap, the program's initialized variables, and all libraries except the C library.
 // `buffer` stays mapped, and is overwritten.
 void carillon_shrink(void *buffer, size_t size);
 

@@ -14,8 +14,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-// The linker marks the program's initialized variables.
-extern char __data_start[], edata[];
+// The end of the program's initialized variables.
+extern char edata[];
 
 struct range {
   uintptr_t start, end;
@@ -29,14 +29,16 @@ struct layout {
   // The program's constants that contain pointers. Linkers put them before the dynamic section, and the
   // addresses of the C library's functions after it.
   struct range constants;
+  uintptr_t addresses_end;
 };
 
 static void need(struct layout *layout, uintptr_t start, size_t size) {
   if (layout->count < MAX_NEEDED) layout->needed[layout->count++] = (struct range){start, start + size};
 }
 
-static int inspect_library(struct dl_phdr_info *library, size_t size, void *layout) {
+static int inspect_library(struct dl_phdr_info *library, size_t size, void *context) {
   (void)size;
+  struct layout *layout = context;
   // The program itself and the vDSO have no path.
   const char *name = strrchr(library->dlpi_name, '/');
   if (name && strcmp(name, "/libc.so.6") != 0 && strncmp(name, "/ld-", 4) != 0) return 0;
@@ -45,7 +47,8 @@ static int inspect_library(struct dl_phdr_info *library, size_t size, void *layo
     const ElfW(Phdr) *segment = library->dlpi_phdr + i;
     uintptr_t address = library->dlpi_addr + segment->p_vaddr;
     if (segment->p_type == PT_GNU_RELRO && (uintptr_t)_DYNAMIC - address < segment->p_memsz) {
-      ((struct layout *)layout)->constants = (struct range){address, (uintptr_t)_DYNAMIC};
+      layout->constants = (struct range){address, (uintptr_t)_DYNAMIC};
+      layout->addresses_end = address + segment->p_memsz;
     }
     if (segment->p_type != PT_LOAD) continue;
     // Loadable segments are sorted by address.
@@ -56,11 +59,13 @@ static int inspect_library(struct dl_phdr_info *library, size_t size, void *layo
   return 0;
 }
 
-// Unmaps the whole pages within a range.
-static void unmap(struct range range) {
+// Returns the whole pages within a range.
+static struct range pages(struct range range) {
   uintptr_t page = getauxval(AT_PAGESZ), start = (range.start + page - 1) & -page, end = range.end & -page;
-  if (start < end) munmap((void *)start, end - start);
+  return (struct range){start, start < end ? end : start};
 }
+
+static void unmap(struct range range) { munmap((void *)range.start, range.end - range.start); }
 
 // Unmaps the mapping on one line of /proc/self/maps, unless it is needed.
 static void unmap_unneeded(char *line, const struct layout *layout) {
@@ -91,8 +96,11 @@ void carillon_shrink(void *buffer, size_t size) {
     *end = 0;
     unmap_unneeded(text, &layout);
   }
-  unmap(layout.constants);
-  unmap((struct range){(uintptr_t)__data_start, (uintptr_t)edata});
+  unmap(pages(layout.constants));
+  // Other constants, such as strings, may share a mapping with the variables. Their pages come back from
+  // the program's file when they are read.
+  struct range data = pages((struct range){layout.addresses_end, (uintptr_t)edata});
+  if (layout.addresses_end) madvise((void *)data.start, data.end - data.start, MADV_DONTNEED);
 }
 
 // Binding a symbol at its first call would search the missing libraries.

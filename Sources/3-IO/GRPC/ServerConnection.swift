@@ -23,6 +23,8 @@ final class ServerConnection: Connection, SecuredConnection {
   private(set) var bufferedOutput = 0
   /// Streams that became writable in the current flush.
   var writable: [ServerStream] = []
+  /// The number of repeated rejections (`RejectionCache`) in the current read.
+  var rejections = 0
   /// The index of this connection in `Server.connections`.
   var index = -1
 
@@ -78,6 +80,13 @@ final class ServerConnection: Connection, SecuredConnection {
 
   override func willRead() { now = server.turn.beganReading() }
   override func wantsFlush() { server.turn.flushAtEnd(self) }
+
+  /// Sends a flood's rejections at once, which frees their streams while those are still in the CPU's cache.
+  /// If they waited for the end of the turn, a longer turn would make each rejection more expensive.
+  override func didRead() {
+    defer { rejections = 0 }
+    if rejections >= 32 { flush() }
+  }
 
   override func didFlush() {
     if writable.isEmpty { return }

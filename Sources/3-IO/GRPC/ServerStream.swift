@@ -232,6 +232,7 @@ final class ServerStream: CallStream {
       connection?.resume(self)
     } else if let block = owner.server.rejectionCache.response(status, trailers, common) {
       headersSent = true
+      owner.rejections += 1
       connection?.submitResponse(self, block, hasBody: false)
     } else {
       // Trailers-only: one HEADERS with END_STREAM.

@@ -43,6 +43,13 @@ public final class Turn {
   private var tickers: [WeakTicker] = []
   private var isTicking = false
 
+  /// What timers refer to weakly, for the same reason as `Ticker`.
+  private final class Handle {
+    unowned let turn: Turn
+    init(_ turn: Turn) { self.turn = turn }
+  }
+  private lazy var handle = Handle(self)
+
   /// - Parameter polls: the metrics delegate of the loop's group. Without it, work from other
   ///   threads may keep the loop from polling its sockets.
   public init(eventLoop: any EventLoop, polls: PollCounter? = nil) {
@@ -152,8 +159,9 @@ public final class Turn {
     wakeUpTask?.cancel()
     wakeUp = due
     let delay = max(0, (due - now).microseconds + 1)
-    wakeUpTask = eventLoop.assumeIsolated().scheduleTask(in: .microseconds(delay)) { [weak self] in
-      self?.woken()
+    wakeUpTask = eventLoop.assumeIsolated().scheduleTask(in: .microseconds(delay)) {
+      [weak handle] in
+      handle?.turn.woken()
     }
   }
 
@@ -191,8 +199,8 @@ public final class Turn {
 
   private func scheduleTick() {
     isTicking = true
-    eventLoop.assumeIsolated().scheduleTask(in: Turn.tickInterval) { [weak self] in
-      self?.ticked()
+    eventLoop.assumeIsolated().scheduleTask(in: Turn.tickInterval) { [weak handle] in
+      handle?.turn.ticked()
     }
   }
 

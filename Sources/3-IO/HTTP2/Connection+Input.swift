@@ -15,6 +15,7 @@ extension Connection {
       if isServer { budget.beginBurst(now: now) }
     }
     unsafe buffer.withUnsafeReadableBytes { bytes in unsafe feed(bytes) }
+    didRead()
   }
 
   final func burstEnded() {

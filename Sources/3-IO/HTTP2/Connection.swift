@@ -101,6 +101,8 @@ open class Connection {
   open func wantsFlush() {}
   /// Called when a burst of reads begins. The subclass should update `now`.
   open func willRead() {}
+  /// Called when the session has consumed one read. The subclass may call `flush`.
+  open func didRead() {}
   /// Called when the peer's SETTINGS frame has arrived and the connection is usable.
   open func becameReady() {}
   /// Called when the peer announces that it accepts no streams above `last`. May be called more

@@ -70,6 +70,13 @@ import Units
     #expect(run.rejected.suffix(200).allSatisfy { abs($0 - excess) <= 2 })
   }
 
+  @Test(arguments: [100_000, 200_000])
+  func aFastNodeStaysBelowTheHardLimit(capacity: Int) {
+    let run = Run(Load(testDescription: "", capacity: capacity, offered: 2 * capacity))
+    #expect(run.waits.allSatisfy { $0 * capacity / 1_000 < 49_152 })
+    #expect(run.rejected.suffix(200).allSatisfy { abs($0 - capacity / 50) <= 2 })
+  }
+
   @Test func overloadOfASlowClusterBeginsAfterTwoEntries() {
     var control = OverloadControl(OverloadLimits())
     let rejects = [1, 2].map { (entry: Int) in

@@ -30,6 +30,12 @@ import Units
     #expect(leader.grants == [200])
   }
 
+  @Test func backlogDoesNotYieldToTheArrivalOfItsOwnWorker() throws {
+    let (leader, _) = try PacingTests.backlog(200)
+    leader.credit(try leader.worker(), 1_000)
+    #expect(leader.time { leader.running == 200 } != nil && leader.grants == [200])
+  }
+
   @Test func burstIsSpreadBesideSmallCalls() throws {
     let (leader, worker) = try PacingTests.backlog(199)
     try leader.call(SoloLeader.enqueue())

@@ -19,6 +19,11 @@ import Units
     #expect(turns.last == Array(stride(from: 3, to: 1_024, by: 4)))
   }
 
+  @Test(arguments: [(2_048, 256), (4_096, 512), (16_384, 1_024)])
+  func aFloodDoesNotCrowdOutAllWork(_ offered: Int, _ expected: Int) {
+    #expect(accepted(Array(repeating: offered, count: 4)).last?.count == expected)
+  }
+
   @Test func aFewRejectionsDoNotProlongTheLimit() {
     let counts = accepted(Array(repeating: 280, count: 6)).map(\.count)
     #expect(counts == [280, 280, 256, 280, 280, 280])

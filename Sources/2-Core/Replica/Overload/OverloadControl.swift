@@ -44,6 +44,7 @@ struct OverloadControl: Sendable {
   /// Records that `count` calls were applied, while `waiting` calls are still in the queue.
   mutating func served(_ count: Int, waiting: Int, at now: Monotonic) {
     window.served += count
+    if waiting >= limits.maxWaiting, !rates.isEmpty { activeUntil = now + limits.recovery }
     let duration = now - window.start
     guard duration >= limits.window, duration > .zero else { return }
     rates = rates.suffix(4) + [window.served * 1_000_000 / Int(duration.microseconds)]
@@ -52,7 +53,7 @@ struct OverloadControl: Sendable {
 
     let rate = rates.sorted()[rates.count / 2]
     func calls(in wait: TimeSpan) -> Int { rate * Int(wait.milliseconds) / 1_000 }
-    target = max(limits.minWaiting / 4, calls(in: limits.targetWait))
+    target = min(max(limits.minWaiting / 4, calls(in: limits.targetWait)), limits.maxWaiting / 2)
     // A slow cluster serves calls less often than once per window. A long measurement therefore counts as
     // several, but only if the previous one was long and congested too, which rules out a single stall.
     let windows = min(duration, lastDuration).microseconds / max(1, limits.window.microseconds)

@@ -13,10 +13,12 @@ struct Pacing: Sendable {
 
   init(_ limits: PacingLimits) { self.limits = limits }
 
-  /// Records a call of the ordinary lane. Paced calls and workers' results do not count, because
+  /// Records a call of the ordinary lane. Paced calls and the calls of workers do not count, because
   /// work would otherwise yield to itself.
   mutating func called(_ header: CommandHeader, at now: Monotonic) {
-    guard header.session == .none, !header.kind.has(.changesDefinitions) else { return }
+    guard header.session == .none, header.kind != .openSession,
+      !header.kind.has(.changesDefinitions)
+    else { return }
     yieldsUntil = now + limits.yieldDuration
   }
 

@@ -12,6 +12,7 @@ extension CallPipeline {
   func receive(
     _ incoming: ServerCall, _ request: Bytes, _ method: ServedMethod, isCurrent: Bool = false
   ) {
+    let node = node
     // A single turn may receive thousands of calls.
     node.repeatHeartbeats()
     let isForwarded = incoming.isForwarded
@@ -47,7 +48,7 @@ extension CallPipeline {
       do { try count(call) } catch { return call.fail(error) }
     }
     // The quota comes first, so that calls above it do not use capacity that other clients need.
-    if method.isNewWork, rejectIfOverloaded(call) { return }
+    if method.isNewWork, rejectIfOverloaded(call, by: node.replicaBox) { return }
     if let refusal = method.refusal(ofFieldsIn: request) { return call.fail(refusal) }
     if call.isLong { principal.opened(call) }
     if let answersLocally = method.answersLocally, answersLocally(call) { return }
@@ -200,7 +201,6 @@ extension CallPipeline {
     switch status.code {
     case .unauthenticated: reason = .unauthenticated
     case .permissionDenied: reason = .permissionDenied
-    case .resourceExhausted where status == .overloaded: return
     case .resourceExhausted where Failure(status).reason == .rateLimited: reason = .rateLimited
     default: return
     }

@@ -47,12 +47,12 @@ extension CallPipeline {
       Methods.Health.check.path, [],
       deadline: node.turn.now + probeInterval * Int64(CallPipeline.maxFailedProbes),
       waitForReady: false
-    ) { [weak self] reply in
+    ) { [weak node] reply in
       let isServing = (try? Health.HealthCheckResponse(decoding: reply.message))?.status == .serving
       // A node that accepts no new calls, although the earlier ones are still open, is shutting down.
       // It ends those calls itself.
       let isDraining = reply.wasNotProcessed && reply.status.code == .unavailable
-      if isServing || isDraining { self?.failedProbes[former]? = 0 }
+      if isServing || isDraining { node?.pipeline.failedProbes[former]? = 0 }
     }
   }
 }

@@ -10,12 +10,12 @@ extension CallPipeline {
     guard call.keyScope != nil, call.knownKeys == nil, let scopes = possibleKeys(of: call),
       let query = node.readMachine({ $0.knownKeysQuery(for: scopes) })
     else { return false }
-    node.query(query, .stale, for: nil) { [weak self] answer in
+    node.query(query, .stale, for: nil) { [weak node] answer in
       switch answer.result {
       case .failure: call.finish(answer)
       case .success(let bytes):
         call.knownKeys = KnownKey.list(bytes)
-        self?.route(call)
+        node?.pipeline.route(call)
       }
     }
     return true

@@ -21,14 +21,14 @@ extension CallPipeline {
   private static let maxSmallRequest = 2 << 10
 
   /// Ends the call if this node's event loop or the leader's queue is full, and returns whether it did.
-  func rejectIfOverloaded(_ call: NodeCall) -> Bool {
-    let node = node
-    guard let replica = node.replicaBox else { return false }
-    let now = node.turn.now
+  func rejectIfOverloaded(_ call: NodeCall, by replica: ReplicaBox?) -> Bool {
+    guard let replica else { return false }
+    let now = call.method.turn.now
     let isTurnFull = intake.rejectsCall(inTurnAt: now)
     // A signed hook's key belongs to its signer, so only the replica can recognize a retry.
     let isQueueFull =
-      replica.read { $0.limitsNewWork(at: now) } && call.request.count <= Self.maxSmallRequest
+      !isTurnFull && replica.read { $0.limitsNewWork(at: now) }
+      && call.request.count <= Self.maxSmallRequest
       && call.method.path != Methods.ModuleService.callHook.path
     guard isTurnFull || isQueueFull else { return false }
     // A retry of an accepted call gets that call's response.
@@ -39,7 +39,7 @@ extension CallPipeline {
       replica.read { $0.rejectedNewWork(at: now) }
       intake.noteOverload(at: now)
     }
-    node.countOverloadRejection()
+    if overload.count(at: now) { node.overloadBegan() }
     call.finish(.overloaded, trailers: Trailers.overloaded)
     return true
   }

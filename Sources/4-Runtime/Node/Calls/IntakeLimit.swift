@@ -8,6 +8,8 @@ import Units
 struct IntakeLimit {
   /// The average number of calls that a turn accepts while the limit is active.
   static let callsPerTurn = 256
+  /// A turn that is long anyway accepts more, or a flood would leave the loop time only for rejections.
+  private static let callsPerLongTurn = 1_024
 
   private var period = OverloadPeriod()
   private var turnStart = Monotonic.zero
@@ -33,7 +35,8 @@ struct IntakeLimit {
     guard period.isActive(at: now) else { return false }
     // One large turn is only a burst.
     let expected = max(Self.callsPerTurn, min(offered.last, offered.beforeLast))
-    credit = min(credit, expected) + Self.callsPerTurn
+    credit =
+      min(credit, expected) + max(Self.callsPerTurn, min(expected / 8, Self.callsPerLongTurn))
     let isRejected = credit < expected
     if !isRejected { credit -= expected }
     period.count(isRejected: isRejected, at: now)

@@ -23,9 +23,12 @@ extension Node {
     .seconds(duration.milliseconds / 1_000 + 1)
   }
 
-  /// Counts a call that this node or its HTTP server has rejected.
+  /// Counts a call that this node's HTTP server has rejected.
   public func countOverloadRejection() {
-    guard pipeline.overload.count(at: turn.now) else { return }
+    if pipeline.overload.count(at: turn.now) { overloadBegan() }
+  }
+
+  func overloadBegan() {
     logger.warning(
       "the cluster is overloaded and is rejecting some new executions and events",
       metadata: [

@@ -104,7 +104,7 @@ public final class NodeCall {
   func finish(_ status: Status, trailers: Metadata) {
     method.count(status.code, of: self)
     if isLong { requester.principal.ended(self) }
-    if !status.isOK { method.pipeline?.countRefusal(of: self, status) }
+    if !status.isOK, status != .overloaded { method.pipeline?.countRefusal(of: self, status) }
     call.finish(status, trailers: requester.callTrace?.end(self, status, trailers) ?? trailers)
   }
 

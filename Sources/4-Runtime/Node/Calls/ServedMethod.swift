@@ -13,8 +13,10 @@ final class ServedMethod {
   /// Calls that renew a session are exempt from the byte quota. Otherwise the session could expire
   /// and its work would run twice.
   let renewsSession: Bool
-  /// Weak, because a handler may end its call after the node has been released.
-  private(set) weak var pipeline: CallPipeline?
+  /// Weak, because a handler may end its call after the node has been released. Nothing refers weakly
+  /// to the pipeline, because every retain of such an object takes the slow path.
+  private weak var node: Node?
+  var pipeline: CallPipeline? { node?.pipeline }
   var callers = RecentCallers()
   let kind: MethodKind
   /// Handles some calls on the receiving node regardless of `kind`, and returns whether it handled
@@ -27,7 +29,7 @@ final class ServedMethod {
   var isForwardable = false
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
-  private let turn: Turn
+  let turn: Turn
   private var lastPosition = LogPosition.zero
   private var lastTrailers = Metadata()
   let isNewWork: Bool
@@ -56,7 +58,7 @@ final class ServedMethod {
     isAlwaysLong =
       definition.role != .unspecified
       && (!definition.isUnary || polls.contains { $0.path == definition.path })
-    self.pipeline = pipeline
+    node = pipeline.node
     self.kind = kind
     turn = pipeline.node.turn
     self.answersLocally = answersLocally

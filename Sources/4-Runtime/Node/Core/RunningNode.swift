@@ -176,7 +176,7 @@ extension Node {
     options.maxMessage = max(options.maxMessage, .mebibytes(16))
     options.security = serverSecurity
     let server = Server(turn: turn, router: router, options: options)
-    server.commonTrailers = { [unowned self] in pipeline.commonTrailers }
+    server.commonTrailers = { [unowned pipeline] in pipeline.commonTrailers }
     server.onAltered = { [unowned self] peer in
       logger.warning(
         "closed a connection from a peer because of a checksum mismatch",
