@@ -73,6 +73,7 @@ def carillon_enqueue(run: Run) -> None:
 def grpcio_enqueue(run: Run) -> None:
     """Sends prepared requests like the library's to a Carillon node, with grpcio alone."""
     import grpc
+
     from carillon import api
 
     body = api.EnqueueRequest(job=JOB, payload=json.dumps(run.payload).encode()).SerializeToString()
@@ -163,14 +164,14 @@ def dramatiq_worker(run: Run) -> None:
         worker.stop()
 
 
-def hyperqueue_commands(run: Run) -> None:
+def hyperqueue_commands(run: Run, command: list[str] = COMMAND) -> None:
     from hyperqueue import Job
     from hyperqueue.cluster import LocalCluster, WorkerConfig
 
     def job(count: int) -> Any:
         tasks = Job()
         for _ in range(count):
-            tasks.program(COMMAND, stdout=None, stderr=None)
+            tasks.program(command, stdout=None, stderr=None)
         return tasks
 
     with LocalCluster(os.getcwd(), WorkerConfig(cores=COMMAND_SLOTS)) as cluster:
@@ -178,6 +179,11 @@ def hyperqueue_commands(run: Run) -> None:
         client.wait_for_jobs([client.submit(job(1))])
         with run.measured():
             client.wait_for_jobs([client.submit(tasks)])  # Raises an exception if a task fails.
+
+
+def hq_no_shell_commands(run: Run) -> None:
+    """Carillon starts this command without the shell, which HyperQueue's users can do too."""
+    hyperqueue_commands(run, COMMAND[-1:])
 
 
 #: HyperQueue has no schedules, so its commands are submitted at once.

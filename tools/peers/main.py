@@ -25,7 +25,13 @@ class Work:
 
 
 WORKS = [
-    Work("commands", ("hyperqueue", "xargs"), nodes=1, slots=clients.COMMAND_SLOTS, count=2000),
+    Work(
+        "commands",
+        ("hyperqueue", "hq_no_shell", "xargs"),
+        nodes=1,
+        slots=clients.COMMAND_SLOTS,
+        count=2000,
+    ),
     Work("due", ("hyperqueue",), nodes=1, slots=clients.COMMAND_SLOTS, count=1000),
     Work("enqueue", ("dramatiq", "grpcio"), nodes=1, slots=0, count=5000),
     Work("worker", ("dramatiq",), nodes=3, slots=0, count=10_000),

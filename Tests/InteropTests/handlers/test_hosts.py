@@ -168,6 +168,9 @@ class Programs(Host):
         maps = self.printed("cat /proc/$PPID/maps")
         self.assertIn("libc.so", maps)
         self.assertNotIn("libstdc++", maps)
+        if os.path.realpath("/bin/sh").endswith("/dash"):
+            (self.folder / "parent").write_text("cat /proc/$PPID/comm")
+            self.assertEqual(self.printed(f"/bin/sh {self.folder}/parent"), "carillon-parent")
 
     def test_a_users_watchdog_sees_its_daemon(self):
         self.start_worker("--worker-users", "daemon")
