@@ -5,11 +5,17 @@
 
 #include "include/CLinux.h"
 
+#include <signal.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
 // The descriptors that follow the program's own in a new process. All but the first belong to the keeper.
 enum { CARILLON_PROGRESS = CARILLON_DESCRIPTORS, CARILLON_REPORT, CARILLON_KEEPER_DESCRIPTORS = 4 };
 
 // Like fork, with further flags of clone(2), but runs no atfork handlers.
-pid_t carillon_clone(long flags);
+static inline pid_t carillon_clone(long flags) {
+  return (pid_t)syscall(SYS_clone, flags | SIGCHLD, NULL, NULL, NULL, NULL);
+}
 
 // Discards the heap, the program's initialized variables, and all libraries except the C library.
 // `buffer` stays mapped, and is overwritten.
@@ -44,8 +50,9 @@ void carillon_run_plain_command(const carillon_spawn_t *spawn);
 void carillon_copy_signal_names(void);
 
 // Replaces the name and the command line inherited from the supervisor, so that neither operators nor
-// scripts mistake the process for one of the worker's.
-void carillon_set_title(const char *name, const char *title);
+// scripts mistake the process for one of the worker's. Returns false if the words do not fit into the space
+// of the supervisor's arguments and environment. `words` ends with NULL.
+bool carillon_set_title(const char *name, const char *const *words);
 
 // Starts the keeper's handler, and returns its pid or -1 with errno. This may block until the handler
 // has called execve or has exited.

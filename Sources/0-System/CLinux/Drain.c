@@ -14,7 +14,7 @@
 void carillon_drain(const char *title) {
   signal(SIGUSR1, SIG_IGN);
   prctl(PR_SET_PDEATHSIG, 0, 0, 0, 0);
-  carillon_set_title("carillon-drain", title);
+  carillon_set_title("carillon-drain", (const char *[]){title, NULL});
   sigset_t children;
   sigemptyset(&children);
   sigaddset(&children, SIGCHLD);

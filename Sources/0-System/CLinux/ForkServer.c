@@ -46,7 +46,7 @@ bool carillon_request_keeper(int32_t socket, carillon_spawn_t *request, size_t s
   return sendmsg(socket, &message, MSG_DONTWAIT | MSG_NOSIGNAL) == (ssize_t)size;
 }
 
-// Serves the requests on descriptor 0. A request that fails is dropped, which closes its progress pipe.
+// Serves the requests on descriptor 0. A request that fails is dropped, which closes its `progress`.
 static _Noreturn void serve(carillon_spawn_t *request, pid_t supervisor) {
   while (1) {
     // A keeper must not inherit the secrets of an earlier request.

@@ -115,11 +115,11 @@ static void arrange_keeper_descriptors(carillon_spawn_t *spawn) {
 // async-signal-safe calls.
 void carillon_run_keeper(carillon_spawn_t *spawn, pid_t supervisor) {
   const int channel = spawn->progress;
+  prctl(PR_SET_NAME, "carillon-keeper");
   if (!spawn->confinement.is_sandbox) {
     watch_supervisor(supervisor);
     carillon_send_record(channel, CARILLON_STAGE_KEEPER, getpid());
   }
-  prctl(PR_SET_NAME, "carillon-keeper");
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) carillon_fail(channel, CARILLON_STAGE_FORK);
   sigset_t release;
   sigemptyset(&release);

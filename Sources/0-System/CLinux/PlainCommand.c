@@ -68,7 +68,8 @@ static void report_signal(int status) {
 void carillon_run_plain_command(const carillon_spawn_t *spawn) {
   // This process shares the permits with the worker, so the job must not be able to trace it.
   if (prctl(PR_SET_DUMPABLE, 0, 0, 0, 0) != 0 || drop_capabilities() != 0) return;
-  carillon_set_title("carillon-parent", "carillon-parent");
+  // Scripts that guard against a second copy of themselves count the shell's line in `ps`, or filter it out.
+  if (!carillon_set_title("carillon-parent", (const char *const *)spawn->arguments)) return;
   // The shell reacts to SIGINT only after the program has ended.
   sigset_t interrupt = {0};
   sigaddset(&interrupt, SIGINT);

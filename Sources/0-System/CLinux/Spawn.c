@@ -2,13 +2,7 @@
 #define _GNU_SOURCE
 #include "AfterFork.h"
 
-#include <signal.h>
-#include <sys/syscall.h>
 #include <unistd.h>
-
-pid_t carillon_clone(long flags) {
-  return (pid_t)syscall(SYS_clone, flags | SIGCHLD, NULL, NULL, NULL, NULL);
-}
 
 pid_t carillon_spawn(carillon_spawn_t *spawn) {
   if (spawn->report >= 0) return carillon_start_keeper(spawn);

@@ -24,16 +24,23 @@ int carillon_write_text(const char *path, const char *text) {
   return written < 0 ? -1 : 0;
 }
 
-static size_t command_line_size;
+static size_t title_capacity;
 
-// The C library passes the arguments of `main` to constructors.
-__attribute__((constructor)) static void measure_command_line(int count, char **arguments) {
-  for (int i = 0; i < count; i++) command_line_size += strlen(arguments[i]) + 1;
+// The C library passes the arguments of `main` to constructors. The variables follow them in memory.
+__attribute__((constructor)) static void measure_title(int count, char **arguments, char **variables) {
+  for (int i = 0; i < count; i++) title_capacity += strlen(arguments[i]) + 1;
+  for (; *variables && *variables == program_invocation_name + title_capacity; variables++) {
+    title_capacity += strlen(*variables) + 1;
+  }
 }
 
-void carillon_set_title(const char *name, const char *title) {
+bool carillon_set_title(const char *name, const char *const *words) {
   prctl(PR_SET_NAME, name);
-  if (command_line_size <= strlen(title)) return;
-  memset(program_invocation_name, 0, command_line_size);
-  memcpy(program_invocation_name, title, strlen(title));
+  size_t size = 0;
+  for (int i = 0; words[i]; i++) size += strlen(words[i]) + 1;
+  if (size > title_capacity) return false;
+  char *end = memset(program_invocation_name, 0, title_capacity);
+  // The kernel follows a title into the variables only if it has no zero byte.
+  for (int i = 0; words[i]; i++) end = stpcpy(i > 0 ? stpcpy(end, " ") : end, words[i]);
+  return true;
 }

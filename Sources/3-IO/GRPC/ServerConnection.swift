@@ -81,7 +81,7 @@ final class ServerConnection: Connection, SecuredConnection {
   override func willRead() { now = server.turn.beganReading() }
   override func wantsFlush() { server.turn.flushAtEnd(self) }
 
-  /// Sends a flood's rejections at once, which frees their streams while those are still in the CPU's cache.
+  /// Sends a flood's rejections at once, which frees their streams while they are in the CPU's cache.
   /// If they waited for the end of the turn, a longer turn would make each rejection more expensive.
   override func didRead() {
     defer { rejections = 0 }

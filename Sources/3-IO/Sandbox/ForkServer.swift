@@ -8,7 +8,7 @@ import Units
 /// The type is safe because the mapping lives as long as the object, and `CMemory` keeps within its size.
 @safe final class ForkServer {
   /// How long a request may wait before the server counts as stuck.
-  static let timeout = TimeSpan.seconds(1)
+  static let timeout = TimeSpan.milliseconds(250)
 
   /// The server has this mapping at the same address, so a request may contain pointers into it.
   let request: UnsafeMutablePointer<carillon_spawn_t>
@@ -42,7 +42,7 @@ import Units
     return unsafe carillon_request_keeper(process.socket, request, size)
   }
 
-  /// Kills the server, which drops the requests that it has not served. Returns the pid to reap.
+  /// Kills the server. Returns the pid to reap.
   @discardableResult
   func stop() -> Int32? {
     guard let (pid, _) = process else { return nil }

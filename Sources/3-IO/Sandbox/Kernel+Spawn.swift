@@ -142,7 +142,7 @@ extension Kernel {
       unsafe spawn.plan_context = Unmanaged.passUnretained(memory).toOpaque()
       unsafe spawn.plan = { unsafe Kernel.complete($0) }
     }
-    let progress = try pipe()
+    let progress = server == nil ? try pipe() : try socketPair()
     defer { close(progress.write) }
     setNonblocking(progress.read)
     unsafe spawn.progress = progress.write

@@ -38,6 +38,15 @@ enum Kernel {
     return (ends.0, ends.1)
   }
 
+  /// Like `pipe`, but the reader can use `shutdown` to make writes fail without losing earlier ones.
+  static func socketPair() throws(Failure) -> (read: Int32, write: Int32) {
+    var ends: [Int32] = [-1, -1]
+    guard
+      unsafe socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
+    else { throw Failure(what: "cannot create a pair of sockets", number: errno) }
+    return (ends[0], ends[1])
+  }
+
   static func close(_ descriptor: Int32) {
     // Linux frees the descriptor whatever `close` returns, so it must not be closed again.
     if descriptor >= 0 { _ = Glibc.close(descriptor) }
@@ -229,6 +238,11 @@ enum Kernel {
     // ESRCH only means that the process has already exited. A pid of 0 or less would signal a
     // group.
     if pid > 0 { _ = Glibc.kill(pid, signal) }
+  }
+
+  /// Asks a process group to exit. A stopped process can do that only if it is continued.
+  static func terminateGroup(_ leader: Int32) {
+    for signal in [SIGTERM, SIGCONT] { killGroup(leader, signal) }
   }
 
   static func killGroup(_ leader: Int32, _ signal: Int32) {

@@ -81,6 +81,8 @@ struct RunningAttempt {
   var end: carillon_end?
   /// Whether the handler ended as the attempt's only process, so that nothing is left to search for.
   var endedAlone = false
+  /// The process groups that have received SIGTERM.
+  var terminatedGroups: Set<Int32> = []
   var survivors: Set<Int32> = []
   /// The time at which the keeper was released. `kept` lists the processes released with it.
   var releasedAt: Monotonic?

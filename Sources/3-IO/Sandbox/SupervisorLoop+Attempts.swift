@@ -118,7 +118,7 @@ extension SupervisorLoop {
     if let request = attempts[index].request, process.child > 0 || !state.isPending {
       attempts[index].request = nil
       if process.child == 0, attempts[index].phase == .running {
-        // The fork server has dropped the request, so nothing has run yet.
+        // The request was dropped or withdrawn, so nothing has run yet.
         do {
           (process, state) = (try Kernel.beginSpawn(request.spawn), .pending)
         } catch {
@@ -143,6 +143,18 @@ extension SupervisorLoop {
     let number = attempts[index].start.attempt
     report(.started(attempt: number, pid: process.pid))
     if let warning = process.warning { report(.warning(attempt: number, message: warning)) }
+  }
+
+  /// Takes a request back from the fork server, unless its keeper has reported. Returns whether it did.
+  @discardableResult
+  mutating func withdrawRequest(_ index: Int) -> Bool {
+    if attempts[index].request != nil { readStart(index) }
+    guard attempts[index].request != nil, let progress = attempts[index].starting?.descriptor else {
+      return false
+    }
+    shutdown(progress, Int32(SHUT_RD))
+    readStart(index)
+    return true
   }
 
   private func limits(_ limits: HandlerLimits, limitsCPUTime: Bool) -> [Kernel.Limit] {
@@ -300,8 +312,21 @@ extension SupervisorLoop {
       // The handler may have exited, and its pid may have been reused.
       for process in processes(of: index) { Kernel.kill(process.pid, SIGTERM) }
     } else {
-      Kernel.killGroup(attempts[index].pid, SIGTERM)
+      attempts[index].terminatedGroups = [attempts[index].pid]
+      Kernel.terminateGroup(attempts[index].pid)
     }
+  }
+
+  /// Passes SIGTERM on to the processes that a stopped handler has left behind, unless their group already
+  /// got it. A shell dies without doing so, and programs such as `timeout` leave its group. Returns whether
+  /// any process is left.
+  mutating func terminateOrphans(_ index: Int) -> Bool {
+    let remaining = processes(of: index)
+    for process in remaining where process.parent == attempts[index].keeper {
+      guard attempts[index].terminatedGroups.insert(process.group).inserted else { continue }
+      Kernel.terminateGroup(process.group)
+    }
+    return !remaining.isEmpty
   }
 
   /// Returns the pid of a handler that already runs its program although its attempt is still
@@ -328,9 +353,7 @@ extension SupervisorLoop {
     }
     let start = attempts[index].start
     attempts[index].phase = .killed
-    if attempts[index].request != nil { readStart(index) }
-    // The fork server must not start the handler after its lease has expired.
-    if attempts[index].request != nil { forkServer?.stop() }
+    withdrawRequest(index)
     if attempts[index].starting != nil, Kernel.now() >= attempts[index].began + .seconds(1),
       unreportedHandler(index) == nil
     {

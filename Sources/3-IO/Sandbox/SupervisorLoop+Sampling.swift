@@ -8,7 +8,7 @@ extension SupervisorLoop {
   /// whether a control group's limit has already killed part of the attempt.
   mutating func sample(_ index: Int, _ now: Monotonic) {
     guard attempts[index].starting == nil else {
-      if attempts[index].request != nil, now >= attempts[index].began + ForkServer.timeout {
+      if now >= attempts[index].began + ForkServer.timeout, withdrawRequest(index) {
         forkServer?.stop()
       }
       // The process is still a copy of the supervisor, whose memory is not the attempt's.

@@ -296,10 +296,10 @@ struct SupervisorLoop {
     if !hasRoom || attempt.channels.contains(where: { attempt.readLimit(for: $0) == 0 }) {
       finishing.noteOutput(now)
     }
-    // A shell dies from SIGTERM at once, but its programs are owed the whole grace period.
+    // All processes of a stopped attempt are owed the whole grace period.
     if now >= finishing.checkAt, attempt.reason != nil, !attempt.endedAlone,
       now < finishing.deadline,
-      processes(of: index).contains(where: { $0.group == attempt.pid })
+      terminateOrphans(index)
     {
       finishing.postpone(now)
     } else if now >= finishing.checkAt {

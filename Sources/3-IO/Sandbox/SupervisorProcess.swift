@@ -51,7 +51,10 @@ public final class SupervisorProcess {
         Kernel.close(commandPipe.read)
         Kernel.close(reportPipe.write)
       }
-      let environment = ["PATH", "LD_LIBRARY_PATH"].compactMap(Kernel.variable)
+      // The parent of a plain command overwrites these variables with its command line.
+      let environment =
+        ["PATH", "LD_LIBRARY_PATH"].compactMap(Kernel.variable)
+        + ["PADDING=" + String(repeating: " ", count: 1_024)]
       do {
         pid = try Kernel.spawn(
           Kernel.Spawn(

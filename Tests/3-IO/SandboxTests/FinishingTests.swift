@@ -82,10 +82,14 @@ import Units
   }
 
   /// The shell dies from SIGTERM at once, while its program cleans up in silence.
-  @Test(arguments: ["exec /bin/sh program", "/bin/sh program", "/bin/sh program; true"])
+  @Test(arguments: [
+    "exec /bin/sh program", "/bin/sh program", "/bin/sh program; true",
+    "/usr/bin/timeout 600 /bin/sh program", "/usr/bin/setsid /bin/sh program",
+  ])
   func aProgramGetsItsWholeGracePeriodHoweverItIsStarted(_ command: String) throws {
     let fixture = try SupervisorFixture()
-    try "trap 'sleep $PAUSE; echo done; exit' TERM; echo up; while :; do sleep 0.01; done"
+    try
+      "trap 'trap \"\" TERM; sleep $PAUSE; echo done; exit' TERM; echo up; while :; do sleep 0.01; done"
       .write(toFile: fixture.directory + "/program", atomically: true, encoding: .utf8)
     for (pause, lastGrace) in [("0.5", Self.long), ("600", .milliseconds(50))] {
       let attempt = try fixture.start(command) {
@@ -100,6 +104,16 @@ import Units
       #expect(try fixture.end(of: attempt).reason == .terminated)
       #expect(fixture.text(attempt, .output) == (pause == "600" ? "up\n" : "up\ndone\n"))
     }
+  }
+
+  @Test func aStoppedProgramIsContinuedSoThatItCanExit() throws {
+    let fixture = try SupervisorFixture()
+    let attempt = try fixture.start("trap 'exit 5' TERM; echo $$; kill -STOP $$; sleep 600")
+    let pid = try #require(SupervisorFixture.pids(fixture.firstOutput(of: attempt)).first)
+    try #require(
+      SupervisorFixture.waitUntil { ProcessTable.entry(pid)?.state == UInt8(ascii: "T") })
+    try fixture.supervisor.send(.terminate(attempt: attempt, grace: Self.long))
+    #expect(try fixture.end(of: attempt).exitCode == 5)
   }
 
   @Test func limitsHoldWhileProcessesFinish() throws {

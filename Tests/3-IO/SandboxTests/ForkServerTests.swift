@@ -108,21 +108,40 @@ extension SupervisorFixture {
     #expect(SupervisorFixture.waitUntilGone([server]))
   }
 
+  /// A new keeper has the server's socket until it has run for a moment.
+  @Test(.enabled(if: getuid() == 0)) func requestsDoNotWaitForTheLastHolderOfTheServersSocket()
+    throws
+  {
+    let (fixture, holder) = try (SupervisorFixture(), SupervisorFixture())
+    let script = """
+      import ctypes, os, signal
+      pidfd_getfd, server = 438, os.pidfd_open(\(try stoppedServer(of: fixture)))
+      print(ctypes.CDLL(None).syscall(pidfd_getfd, server, 0, 0) > 0, flush=True)
+      signal.pause()
+      """
+    let attempt = try holder.start(["/usr/bin/python3", "-c", script]) { $0.isCommand = true }
+    try #require(try holder.firstOutput(of: attempt).hasPrefix("True"))
+    #expect(try fixture.run("exit 3").exitCode == 3)
+    withExtendedLifetime(holder) {}
+  }
+
   @Test(arguments: [false, true])
   func aRequestThatWaitsNeverRunsAfterItsAttemptHasEnded(losesLease: Bool) throws {
     let fixture = try SupervisorFixture()
     let server = try stoppedServer(of: fixture)
-    // One write, so that the supervisor reads both commands before it could replace the server.
+    // One write, so that the supervisor reads both commands before it could withdraw the request by itself.
     let start = HandlerStart(
-      attempt: 1, arguments: ["/usr/bin/touch", "ran"], environment: [],
+      attempt: 99, arguments: ["/usr/bin/touch", "ran"], environment: [],
       directory: fixture.directory,
       deadline: .distantFuture)
     let end: SupervisorCommand =
-      losesLease ? .lease(until: .zero) : .terminate(attempt: 1, grace: .seconds(60))
+      losesLease ? .lease(until: .zero) : .terminate(attempt: 99, grace: .seconds(60))
     _ = Kernel.write(
       fixture.supervisor.commands, (SupervisorCommand.start(start).encoded + end.encoded)[...])
-    #expect(try fixture.end(of: 1).reason == (losesLease ? .leaseLost : .terminated))
-    #expect(SupervisorFixture.waitUntilGone([server]))
+    #expect(try fixture.end(of: 99).reason == (losesLease ? .leaseLost : .terminated))
+    // The server takes its requests in order.
+    kill(server, SIGCONT)
+    #expect(try fixture.run("true") { $0.ignoresLease = true }.exitCode == 0)
     #expect(SupervisorFixture.waitUntil { fixture.children.isEmpty })
     #expect(!HostFiles.isFile(fixture.directory + "/ran"))
   }

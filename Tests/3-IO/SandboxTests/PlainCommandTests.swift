@@ -22,6 +22,7 @@ struct PlainCommandTests {
       ("Sig", "Cap", "Uid", "Gid", "Groups", "Umask", "NoNew", "Seccomp")) and not one.startswith("SigQ")])
     print(getcwd(), listdir("/proc/self/fd"), text("limits"), text("oom_score_adj"), sys.stdin.read())
     print(getpgrp() == getppid(), getsid(0) == getppid(), access("/srv/nodes/n1/log", R_OK))
+    print(text(f"../{getppid()}/cmdline").replace("\0", " ").replace("#", "").split())
     setsid()'
     program die 'n = int(sys.argv[1]); n == 9 or signal.signal(n, signal.SIG_DFL); kill(getpid(), n)'
     program die-together 'n = int(sys.argv[1]); n == 9 or signal.signal(n, signal.SIG_DFL); kill(0, n)'
@@ -41,6 +42,8 @@ struct PlainCommandTests {
       "/srv/bin/missing", "/srv/bin/no-interpreter", "/srv/bin/broken", "/srv/bin/not-executable",
       "/srv/bin",
       "/srv/bin/others-only 4", "/usr/bin/setsid /srv/bin/quit 7", "/srv/bin/outlive",
+      "/srv/bin/look " + String(repeating: "x", count: 900),
+      "/srv/bin/look " + String(repeating: "x", count: 9_000),
     ] + [0, 1, 126, 127, 143, 255].map { "/srv/bin/quit \($0)" }
     + [SIGHUP, SIGINT, SIGABRT, SIGKILL, SIGPIPE, SIGTERM, SIGXFSZ, 40].map { "/srv/bin/die \($0)" }
     + [SIGINT, SIGKILL, SIGTERM].map { "/srv/bin/die-together \($0)" }

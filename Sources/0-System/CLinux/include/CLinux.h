@@ -133,7 +133,7 @@ typedef struct carillon_spawn_t {
   int32_t limit_count;
   int32_t dies_with_parent;  // SIGKILL when the calling thread ends
   int32_t adjusts_oom;       // sets oom_score_adj to 500, so it is killed before the supervisor
-  int32_t progress;          // the write end of a close-on-exec pipe (see `carillon_spawn`)
+  int32_t progress;          // one end of a close-on-exec pipe or socket pair (see `carillon_spawn`)
   int32_t report;            // the write end of the keeper's report pipe (see below); -1: no keeper
   bool waits_for_all;        // the keeper reports once all processes have ended
   bool resets_umask;         // sets the umask to 022
@@ -199,7 +199,7 @@ pid_t carillon_start_fork_server(int32_t *socket, carillon_spawn_t *request);
 // shared memory. Returns false if the request was not sent.
 //
 // The keeper becomes a child of the caller, and its first record has its pid. If `progress` closes without
-// that record, nothing was started.
+// that record, nothing was started. A keeper that cannot write the record exits.
 bool carillon_request_keeper(int32_t socket, carillon_spawn_t *request, size_t size);
 
 // Creates a user namespace that maps only the caller's user and group. Returns a close-on-exec

@@ -10,8 +10,8 @@ public struct OverloadLimits: Hashable, Sendable {
   /// An overload begins only if more calls than this are waiting, so that a few callers are never
   /// rejected, however slow the machine is. A large call counts as up to 16 calls (`Caller.load`).
   public var minWaiting = 1_024
-  /// An overload begins at once if this many calls are waiting. A fast node would otherwise reach the hard
-  /// limit on waiting calls before the other conditions hold, and its rejections cost much more.
+  /// An overload begins at once if this many calls are waiting. A fast node would otherwise reach the
+  /// hard limit on waiting calls first, whose rejections cost much more.
   public var maxWaiting = 32_768
   /// An overload begins only if a new call would have to wait for this long.
   public var startWait = TimeSpan.milliseconds(500)
