@@ -13,6 +13,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
+from pathlib import Path
 from typing import Any
 
 COMMAND_SLOTS, WORKER_SLOTS = 12, 64
@@ -168,17 +169,22 @@ def hyperqueue_commands(run: Run, command: list[str] = COMMAND) -> None:
     from hyperqueue import Job
     from hyperqueue.cluster import LocalCluster, WorkerConfig
 
-    def job(count: int) -> Any:
+    def job(count: int, marker: Path) -> Any:
         tasks = Job()
-        for _ in range(count):
-            tasks.program(command, stdout=None, stderr=None)
+        commands = [tasks.program(command, stdout=None, stderr=None) for _ in range(count)]
+        tasks.program(["touch", str(marker)], stdout=None, stderr=None, deps=commands)
         return tasks
 
     with LocalCluster(os.getcwd(), WorkerConfig(cores=COMMAND_SLOTS)) as cluster:
-        client, tasks = cluster.client(), job(run.count)
-        client.wait_for_jobs([client.submit(job(1))])
+        marker = Path("finished").resolve()
+        client, tasks = cluster.client(), job(run.count, marker)
+        client.wait_for_jobs([client.submit(job(1, marker.with_name("warm")))])
         with run.measured():
-            client.wait_for_jobs([client.submit(tasks)])  # Raises an exception if a task fails.
+            submitted = client.submit(tasks)
+            # `wait_for_jobs` looks only once a second, which would understate HyperQueue's rate.
+            while not marker.exists():
+                time.sleep(0.01)
+        client.wait_for_jobs([submitted])  # Raises an exception if a task fails.
 
 
 def hq_no_shell_commands(run: Run) -> None:
