@@ -42,6 +42,8 @@ import Units
     return unsafe carillon_request_keeper(process.socket, request, size)
   }
 
+  var isStopped: Bool { process.flatMap { ProcessTable.entry($0.pid) }?.state == UInt8(ascii: "T") }
+
   /// Kills the server. Returns the pid to reap.
   @discardableResult
   func stop() -> Int32? {

@@ -8,7 +8,10 @@ extension SupervisorLoop {
   /// whether a control group's limit has already killed part of the attempt.
   mutating func sample(_ index: Int, _ now: Monotonic) {
     guard attempts[index].starting == nil else {
-      if now >= attempts[index].began + ForkServer.timeout, withdrawRequest(index) {
+      // A server that was stopped just after the fork keeps the start's socket open.
+      if now >= attempts[index].began + ForkServer.timeout,
+        withdrawRequest(index) || forkServer?.isStopped == true
+      {
         forkServer?.stop()
       }
       // The process is still a copy of the supervisor, whose memory is not the attempt's.
