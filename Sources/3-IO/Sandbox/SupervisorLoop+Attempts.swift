@@ -317,9 +317,9 @@ extension SupervisorLoop {
     }
   }
 
-  /// Passes SIGTERM on to the processes that a stopped handler has left behind, unless their group already
-  /// got it. A shell dies without doing so, and programs such as `timeout` leave its group. Returns whether
-  /// any process is left.
+  /// Passes SIGTERM on to the processes that a stopped handler has left behind, unless their group
+  /// already got it. A shell dies without doing so, and programs such as `timeout` leave its group.
+  /// Returns whether any process is left.
   mutating func terminateOrphans(_ index: Int) -> Bool {
     let remaining = processes(of: index)
     for process in remaining where process.parent == attempts[index].keeper {

@@ -129,7 +129,7 @@ extension SupervisorFixture {
   func aRequestThatWaitsNeverRunsAfterItsAttemptHasEnded(losesLease: Bool) throws {
     let fixture = try SupervisorFixture()
     let server = try stoppedServer(of: fixture)
-    // One write, so that the supervisor reads both commands before it could withdraw the request by itself.
+    // One write, so that the supervisor reads both commands before the request times out.
     let start = HandlerStart(
       attempt: 99, arguments: ["/usr/bin/touch", "ran"], environment: [],
       directory: fixture.directory,
