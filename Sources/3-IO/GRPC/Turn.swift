@@ -43,7 +43,7 @@ public final class Turn {
   private var tickers: [WeakTicker] = []
   private var isTicking = false
 
-  /// What timers refer to weakly, for the same reason as `Ticker`.
+  /// Timers refer weakly to this object instead of the turn, which keeps retains of the turn fast.
   private final class Handle {
     unowned let turn: Turn
     init(_ turn: Turn) { self.turn = turn }

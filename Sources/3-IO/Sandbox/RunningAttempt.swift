@@ -39,7 +39,7 @@ struct RunningAttempt {
     var used: UInt64 = 0
   }
 
-  /// What a keeper is started with. The descriptors stay open as long as this object exists.
+  /// The request for a keeper. Its descriptors stay open as long as this object exists.
   final class KeeperRequest {
     let spawn: Kernel.Spawn
     private let descriptors: [Int32]

@@ -310,7 +310,9 @@ extension SupervisorLoop {
     stopThrottling(index)
     if attempts[index].start.waitsForBackground {
       // The handler may have exited, and its pid may have been reused.
-      for process in processes(of: index) { Kernel.kill(process.pid, SIGTERM) }
+      for process in processes(of: index) {
+        for signal in [SIGTERM, SIGCONT] { Kernel.kill(process.pid, signal) }
+      }
     } else {
       attempts[index].terminatedGroups = [attempts[index].pid]
       Kernel.terminateGroup(attempts[index].pid)

@@ -106,9 +106,12 @@ import Units
     }
   }
 
-  @Test func aStoppedProgramIsContinuedSoThatItCanExit() throws {
+  @Test(arguments: [false, true])
+  func aStoppedProgramIsContinuedSoThatItCanExit(waitsForBackground: Bool) throws {
     let fixture = try SupervisorFixture()
-    let attempt = try fixture.start("trap 'exit 5' TERM; echo $$; kill -STOP $$; sleep 600")
+    let attempt = try fixture.start("trap 'exit 5' TERM; echo $$; kill -STOP $$; sleep 600") {
+      $0.waitsForBackground = waitsForBackground
+    }
     let pid = try #require(SupervisorFixture.pids(fixture.firstOutput(of: attempt)).first)
     try #require(
       SupervisorFixture.waitUntil { ProcessTable.entry(pid)?.state == UInt8(ascii: "T") })

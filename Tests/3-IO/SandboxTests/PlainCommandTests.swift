@@ -13,7 +13,7 @@ import Units
 struct PlainCommandTests {
   private static let programs = #"""
     mkdir 'bin' 'odd dir'; ln -s 'odd dir' link; cd bin
-    program() { printf '#!/usr/bin/python3\nfrom os import *\nimport signal, sys, time\n%s\n' "$2" > $1; }
+    program() { printf '#!/usr/bin/python3\nfrom os import *\nimport signal, sys\n%s\n' "$2" > $1; }
     program look '
     import io
     text = lambda name: io.open("/proc/self/" + name).read()
@@ -26,7 +26,7 @@ struct PlainCommandTests {
     setsid()'
     program die 'n = int(sys.argv[1]); n == 9 or signal.signal(n, signal.SIG_DFL); kill(getpid(), n)'
     program die-together 'n = int(sys.argv[1]); n == 9 or signal.signal(n, signal.SIG_DFL); kill(0, n)'
-    program outlive 'signal.signal(2, signal.SIG_IGN); kill(0, 2); time.sleep(0.2); print("still here")'
+    program outlive 'signal.signal(2, signal.SIG_IGN); kill(0, 2); print("still here")'
     program quit 'sys.exit(int(sys.argv[1]))'
     program parent 'import io; print(io.open(f"/proc/{getppid()}/comm").read(), end="")'
     echo 'echo "$0" "$@"; exit 3' > no-line
