@@ -129,6 +129,13 @@ class EveryVariantTests(unittest.TestCase):
                 self.assertIs(each["securityContext"]["allowPrivilegeEscalation"], False, where)
                 self.assertEqual(each["securityContext"]["capabilities"], {"drop": ["ALL"]})
 
+    def test_a_tag_may_be_a_number(self):
+        for tag in 0, 2, 20270105, "1.10":
+            values = {"image": {"repository": "example.org/carillon", "tag": tag}}
+            self.assertEqual(
+                container(render(values), "node")["image"], f"example.org/carillon:{tag}"
+            )
+
     def test_every_mount_has_its_volume(self):
         for where, spec in self.each_pod():
             mounts = {mount["name"] for mount in spec["containers"][0]["volumeMounts"]}

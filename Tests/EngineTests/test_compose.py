@@ -34,6 +34,9 @@ class Compose(DockerTest):
     def up(self):
         self.compose("up", "--build", "--wait")
         self.compose("cp", "n1:/etc/carillon/tls/authority.pem", ".")
+        self.assertTrue(
+            self.authority.stat().st_mode & 0o004, "a worker's container cannot read the copy"
+        )
         self.cluster.control("member", "list", "--wait-voters", "3", "--timeout", "60s")
 
     def is_updated(self, node):

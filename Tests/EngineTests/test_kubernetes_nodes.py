@@ -106,12 +106,12 @@ class ChartTests(KubernetesCase):
             return count
 
         # Another tag of the same image replaces every pod.
-        engines.run("docker", "tag", engines.IMAGE, "localhost/carillon:next")
-        engines.load_image("localhost/carillon:next")
+        engines.run("docker", "tag", engines.IMAGE, "localhost/carillon:2")
+        engines.load_image("localhost/carillon:2")
         with ThreadPoolExecutor() as pool:
             writer = pool.submit(write)
             try:
-                self.follow(block("image.tag=2").replace("image.tag=2", "image.tag=next"))
+                self.follow(block("image.tag=2"))
                 gate.is_open = True
                 self.until("the old pods are gone", lambda: not old & pod_ids())
             finally:

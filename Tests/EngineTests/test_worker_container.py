@@ -95,6 +95,14 @@ class Workers(DockerTest):
         self.assertIn("jobs can read CARILLON_TOKEN", worker.log)
         self.assertIn("docker-init", self.cluster.run_command(SEARCH))
 
+    def test_jobs_get_the_containers_variables_unless_some_are_listed(self):
+        options = ["--env=TZ=Asia/Tokyo", "--env=PATH=/opt/bin:/usr/local/bin:/usr/bin:/bin"]
+        for flags, zone in ([], "Asia/Tokyo"), (["--worker-environment=PATH"], ""):
+            worker = self.start(*flags, options=options).await_health()
+            seen = self.cluster.run_command('echo "$TZ ${PATH%%:*} $CARILLON_TOKEN."')
+            self.stop(worker)
+            self.assertEqual(seen, f"{zone} /opt/bin .\n")
+
     def test_the_token_survives_a_restart(self):
         worker = self.start().await_health()
         run("docker", "restart", worker.name)

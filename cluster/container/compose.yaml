@@ -56,6 +56,7 @@ services:
         [ -s /pki/secret.key ] || clusterctl secret key new /pki/secret.key
         for node in n1 n2 n3; do
           install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /pki/secret.key /tls/$$node/
+          chmod 0444 /tls/$$node/authority.pem
         done
         install -m 0444 /pki/authority.pem /tls/worker/
     network_mode: none

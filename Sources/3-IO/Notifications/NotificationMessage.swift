@@ -35,6 +35,8 @@ public struct NotificationContent: Hashable, Sendable {
     public var name: String
     /// The offset from UTC, in seconds.
     public var offset: Int64
+    /// The offset at the job's last success, if it may differ.
+    public var earlierOffset: Int64?
 
     public init(name: String, offset: Int64) { (self.name, self.offset) = (name, offset) }
   }

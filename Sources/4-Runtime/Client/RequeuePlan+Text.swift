@@ -44,7 +44,7 @@ extension RequeuePlan {
     }
     for (reason, problem) in [
       (Reason.keptWithOldInputs, "a step that runs again may change its inputs"),
-      (.keptDespiteEdit, "its command has been edited"),
+      (.keptDespiteEdit, "its command or its variables have been edited"),
     ] {
       let paths = parts.filter { $0.reason == reason }.map(\.path)
       if paths.isEmpty { continue }
@@ -80,7 +80,8 @@ extension RequeuePlan.Part {
     case .treatedAsDone: "it failed, and you asked to continue without it"
     case .inputsMayChange: "it runs only if '\(cause)' changes its inputs"
     case .keptWithOldInputs: "its result is reused, although '\(cause)' may change its inputs"
-    case .keptDespiteEdit: "its result is reused, although its command has been edited"
+    case .keptDespiteEdit:
+      "its result is reused, although its command or its variables have been edited"
     case .hostGone: "the run can no longer use the host on which it ran"
     case .cleansUpFirst: "it failed, and must clean up before any work is repeated"
     default: ""

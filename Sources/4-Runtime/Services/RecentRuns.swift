@@ -23,6 +23,8 @@ struct RecentRuns: Sendable {
   /// Successes with a smaller ID may be missing from `runs`.
   var oldestSuccess = ""
   var hasAllDeadLetters = true
+  /// Whether the job works on the date for which it was scheduled.
+  var isDated = false
 
   init(_ found: [Execution], of job: Job) {
     let unique = Dictionary(found.map { ($0.id, $0) }) { first, _ in first }
@@ -34,9 +36,8 @@ struct RecentRuns: Sendable {
   /// The runs whose work may still be owed, and the newest one for which that is certain.
   var undone: (count: Int, certain: Execution?) {
     let able = runs.indices.filter { runs[$0].state == .completed || runs[$0].endTime == nil }
-    let isDated = isDated
     let open = runs.indices.filter { runs[$0].isLeftOpen }.map { index in
-      (run: runs[index], match: able.map { match($0, index, isDated: isDated) }.max() ?? .no)
+      (run: runs[index], match: able.map { match($0, index) }.max() ?? .no)
     }
     let certain = open.first { $0.match == .no && ($0.run.due != nil || $0.run.id > oldestSuccess) }
     return (open.count { $0.match != .yes }, certain?.run)
@@ -73,11 +74,10 @@ struct RecentRuns: Sendable {
   /// Tells somebody who is about to repeat one of the runs what has succeeded since.
   func warning(aboutRepeating id: String) -> Warning? {
     guard let earlier = runs.firstIndex(where: { $0.id == id }) else { return nil }
-    let isDated = isDated
     let later = runs.indices.filter {
       runs[$0].state == .completed && runs[$0].follows(runs[earlier])
     }
-    .map { (run: runs[$0], match: match($0, earlier, isDated: isDated)) }
+    .map { (run: runs[$0], match: match($0, earlier)) }
     guard let best = later.map(\.match).max(),
       let run = later.first(where: { $0.match == best })?.run
     else { return nil }
@@ -96,12 +96,7 @@ struct RecentRuns: Sendable {
       best > .otherHosts ? .laterSuccess : .otherSuccess, about: run.id, message: message)
   }
 
-  /// Whether the job visibly works on the date for which it was scheduled.
-  private var isDated: Bool {
-    ([job.command] + job.steps.map(\.command)).contains { $0.contains("CARILLON_DUE") }
-  }
-
-  private func match(_ later: Int, _ earlier: Int, isDated: Bool) -> Match {
+  private func match(_ later: Int, _ earlier: Int) -> Match {
     let (new, old) = (runs[later], runs[earlier])
     guard new.follows(old) else { return .no }
     if new.requeuedFrom == old.id { return .yes }
@@ -190,6 +185,7 @@ extension Node {
           recent.oldestSuccess = pages[0].executions.last?.id ?? ""
         }
         recent.hasAllDeadLetters = pages[1].nextPageToken.isEmpty
+        recent.isDated = self.readMachine { $0.dependsOnDate(job.name) } == true
         done(recent)
       }
     }

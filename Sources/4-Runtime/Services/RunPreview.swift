@@ -49,6 +49,9 @@ struct RunPreview {
       var values = RunValues(job: job, schema: stored.schema, given: request.request?.payload ?? [])
       if let earlier {
         values.stored = (earlier.payload, .earlierRun)
+        if let schedule, schedule.payload != earlier.payload {
+          values.schedules = [(schedule.name, schedule.payload)]
+        }
       } else if let schedule {
         values.stored = (schedule.payload, .schedule)
       } else {
@@ -65,6 +68,15 @@ struct RunPreview {
           if let warning = earlier.map({ runs.warning(aboutRepeating: $0.id) }) ?? open {
             plan.codedWarnings.append(warning)
           }
+          if let earlier,
+            [earlier.endReason, earlier.failedPart?.endReason].contains("ATTEMPT_LOST")
+          {
+            let message = """
+              the lost attempt may have done its work, and the job does not allow a repeat: check that \
+              first, beginning with 'clusterctl execution get \(earlier.id)'
+              """
+            plan.codedWarnings.append(Warning(.outcomeUnknown, about: earlier.id, message: message))
+          }
           return values.added(to: plan).encoded()
         }
       }
@@ -79,7 +91,7 @@ struct RunValues: Sendable {
   /// The request's payload, which replaces the stored one unless it is empty.
   let given: Bytes
   var stored: (payload: Bytes, source: RunPlan.Value.Source)?
-  /// The job's schedules, if the run does not start from stored values.
+  /// The schedules with whose values those of the run are compared.
   var schedules: [(name: String, payload: Bytes)] = []
 
   func added(to plan: RunPlan) -> RunPlan {
@@ -110,10 +122,13 @@ struct RunValues: Sendable {
     }
     guard differences.allSatisfy({ !$0.keys.isEmpty }) else { return plan }
     plan.codedWarnings += differences.prefix(3).map { name, keys in
-      let message = """
-        the schedule '\(name)' passes other values for \(keys.joined(separator: ", ")): use them with \
-        'clusterctl schedule trigger \(job)/\(name)'
-        """
+      let advice =
+        stored == nil
+        ? "use them with 'clusterctl schedule trigger \(job)/\(name)'"
+        : "this rerun keeps the earlier ones unless you change its payload; see "
+          + "'clusterctl schedule get \(job)/\(name)'"
+      let names = keys.joined(separator: ", ")
+      let message = "the schedule '\(name)' passes other values for \(names): \(advice)"
       return Warning(.scheduleValuesDiffer, about: name, message: message)
     }
     return plan

@@ -200,6 +200,14 @@ struct ServiceContext {
   }
 
   private func submit(_ command: Command, _ call: NodeCall, from converted: ConvertedRequest?) {
+    if converted?.kind == .complete, converted?.payloads != nil,
+      var request = try? CompleteExecutionRequest(decoding: command.body),
+      let given = request.complete,
+      case let report = followingRenames(given), report.enqueues != given.enqueues
+    {
+      request.complete = report
+      return submit(Command(command.header, body: request.encoded()), call, Payloads(of: report))
+    }
     guard let converted, converted.checksHandlers || converted.kind == .updateJob else {
       return submit(command, call, converted?.payloads, warnings: converted?.warnings)
     }

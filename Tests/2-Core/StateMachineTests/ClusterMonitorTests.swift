@@ -151,6 +151,26 @@ import Units
     #expect(!site.open.contains("tokens/\(id)"))
   }
 
+  @Test(arguments: [(24, false), (24 * 30, true)] as [(Int64, Bool)])
+  func aFreezeThatEndsByItselfReportsTheRareRunsThatItHasSkipped(hours: Int64, isReported: Bool)
+    throws
+  {
+    var site = Site()
+    let schedule = Schedule(name: "s", job: "a", timing: .cron("@monthly"))
+    site.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    let request = FreezeRequest(untilTime: site.node.clock + .hours(hours + 1))
+    let freeze = try #require(site.node.send(.freeze, request).message(FreezeRecord.self)).id
+    site.node.fireSchedule(after: .hours(hours))
+    site.see([], rounds: 1)
+    #expect(!site.open.contains("skipped/\(freeze)"))
+    site.node.tick(after: .hours(2))
+    site.see([], rounds: 1)
+    #expect(site.open.contains("skipped/\(freeze)") == isReported)
+    site.node.send(.unfreeze, UnfreezeRequest(freeze: freeze, makeUp: true))
+    site.see([], rounds: 4)
+    #expect(!site.open.contains("skipped/\(freeze)"))
+  }
+
   @Test func oneCheckCannotCrowdOutAnother() {
     var site = Site()
     let tokens = (0..<60).map { ClusterFinding(check: "tokens", subject: "\($0)") }

@@ -14,8 +14,8 @@ extension SingleNode {
   }
 
   /// Decides the only schedule's next time, as a leader does.
-  mutating func fireSchedule(after period: TimeSpan = .minutes(1)) {
-    let schedule = machine.allSchedules[0]
+  mutating func fireSchedule(_ index: Int = 0, after period: TimeSpan = .minutes(1)) {
+    let schedule = machine.allSchedules[index]
     let due = schedule.next ?? clock + period
     if schedule.next == nil {
       let next = NextDue(
@@ -92,6 +92,14 @@ extension SingleNode {
     #expect(node.health().reason == .runsSkipped && node.sent() == [.didNotStart])
   }
 
+  @Test func aRunThatStartsLateMakesUpForTheRunsThatWereSkippedBehindIt() {
+    var node = SingleNode.notifying(schedule: "0 0 * * *") { $0.startWithin = .hours(100) }
+    for _ in 0..<3 { node.fireSchedule(after: .hours(24)) }
+    #expect(node.health().detail == "WAITING" && node.sent() == [.didNotStart])
+    for grant in node.startAll() { node.complete(grant) }
+    #expect(node.health().state == .healthy && node.sent() == [.recovered])
+  }
+
   @Test(arguments: [(2, []), (4, [.didNotStart])] as [(Int, [NotifyPolicy.Kind])])
   func jobThatIsAlwaysSlowerThanItsScheduleDoesNotFlap(_ skips: Int, _ kinds: [NotifyPolicy.Kind]) {
     var node = SingleNode.commanding(schedule: "* * * * *")
@@ -105,6 +113,26 @@ extension SingleNode {
     node.fireSchedule()
     for grant in node.startAll() { node.complete(grant) }
     #expect(node.sent() == kinds.map { _ in .recovered } && node.health().state == .healthy)
+  }
+
+  @Test func aFailureWhileADigestIsPreparedGetsItsOwnMessageWithItsLog() throws {
+    var node = SingleNode.notifying()
+    let other = Job(
+      name: "b", handler: "h", retry: RetryPolicy(retries: 0), notify: node.shownJob("a")?.notify)
+    #expect(node.send(.createJob, CreateJobRequest(job: other)).isSuccess)
+    node.runOnce(succeeds: false)
+    node.idle(for: .milliseconds(1))
+    let plan = try #require(node.machine.planMessage(for: SingleNode.ops))
+    node.runOnce("b", succeeds: false)
+    node.idle(for: .milliseconds(1))
+    node.propose(.sealNotices, plan.encoded())
+    for job in ["a", "b"] {
+      let sealed = node.sealMessage()
+      let message = try #require(sealed)
+      #expect(message.notifications.map(\.job) == [job])
+      #expect(message.seal.details.map(\.execution) == message.notifications.map(\.execution))
+      node.settleMessage(message)
+    }
   }
 
   @Test func runsSkippedDuringAPauseAlarmNobody() {

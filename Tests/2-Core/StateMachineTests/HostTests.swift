@@ -108,6 +108,39 @@ import Units
     #expect(node.placeAll() == ["boot@a"])
   }
 
+  @Test func aFleetRunStopsWaitingForAHostThatIsForgotten() throws {
+    var node = SingleNode()
+    _ = node.job("fleet") { $0.target = Target(mode: .all) }
+    node.declareLost(node.join("a"))
+    node.join("b")
+    let run = node.enqueue("fleet")
+    #expect(try node.runRound() == ["b"] && node.forget("a").isSuccess)
+    node.tick(after: .seconds(10))
+    try node.settleFlows()
+    #expect(node.flowTop(run).state == .failed)
+  }
+
+  @Test(arguments: ["drained", "lost"], [(nil, 6), (.minutes(10), 1)] as [(TimeSpan?, Int)])
+  func aHostThatIsAwayDoesNotKeepTheOthersFromTheirScheduledRuns(
+    way: String, wait: (limit: TimeSpan?, runs: Int)
+  ) throws {
+    var node = SingleNode()
+    _ = node.job("fleet") {
+      ($0.target, $0.schedule) = (Target(mode: .all, waitForHost: wait.limit), "* * * * *")
+    }
+    let session = node.join("a")
+    node.join("b")
+    if way == "lost" { node.declareLost(session) }
+    if way == "drained" { #expect(node.send(.drainHost, DrainHostRequest(host: "a")).isSuccess) }
+    var hosts: [String] = []
+    for _ in 0..<6 {
+      node.fireSchedule()
+      hosts += try node.runRound()
+      for _ in 0..<58 { node.tick(after: .seconds(1)) }
+    }
+    #expect(hosts == Array(repeating: "b", count: wait.runs))
+  }
+
   @Test func hostNamesOnlyTheJobsThatTheCallerSees() {
     var node = SingleNode.withTwoTeams()
     for name in ["ours", "theirs"] {

@@ -108,6 +108,48 @@ import Units
     #expect(try bench.requeue(id).plan == plan)
   }
 
+  @Test(arguments: [
+    ("p:o", "inputs", "p q"), ("p=sub:o", "inputs", "inner q"), ("p:o", "environment", "p q"),
+    ("p=count:o", "job's environment", "p q"), ("p:o", "flow's environment", "q"),
+    ("p:o -- dump $DB", "flow's environment", "p q"),
+  ])
+  mutating func aRequeueRepeatsAStepWhoseValuesWereCorrected(
+    step: String, edit: String, repeated: String
+  ) throws {
+    (bench.outputs, bench.failing) = (["o": "x=1 y=2", "p": "w=1", "inner": "w=1"], ["q"])
+    try bench.define("count")
+    try bench.define("sub", ["inner"])
+    try bench.define("f", ["o", step, "q:p"]) { $0.steps[1].inputs = [Label("v", "outputs.o.x")] }
+    let id = try bench.start()
+    try bench.run()
+    var steps = try #require(bench.node.machine.definition(ofJob: "f")).steps
+    let variables = [Label("DB", "prod")]
+    if edit == "inputs" { steps[1].inputs = [Label("v", "outputs.o.y")] }
+    if edit == "environment" { steps[1].environment = variables }
+    bench.node.edit("f", "steps") { $0.steps = steps }
+    if edit.hasSuffix("'s environment") {
+      bench.node.edit(edit.hasPrefix("job") ? "count" : "f", "environment") {
+        $0.environment = variables
+      }
+    }
+    #expect(try bench.requeue(id).plan.contains("p:keptDespiteEdit") == (repeated == "q"))
+    #expect(try bench.run() == repeated)
+  }
+
+  @Test mutating func aJobDependsOnItsDateThroughItsStepsOrItsSchedule() throws {
+    try bench.define("report") { $0.command = "report $CARILLON_DUE" }
+    try bench.define("sub", ["x=report"])
+    try bench.define("f", ["x=sub"])
+    for (name, catchUp) in [("script", Schedule.CatchUp.each), ("backup", .latest)] {
+      try bench.define(name)
+      var schedule = Schedule(name: "s", job: name, timing: .cron("@daily"))
+      schedule.catchUp = catchUp
+      #expect(bench.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule)).isSuccess)
+    }
+    let dated = ["report", "f", "script", "backup"].filter(bench.node.machine.dependsOnDate)
+    #expect(dated == ["report", "f", "script"])
+  }
+
   @Test(arguments: [true, false])
   mutating func failedCleanupRunsAgainBeforeItsWorkIsRepeated(succeeds: Bool) throws {
     try bench.define("f", ["create", "test:create", "destroy when=always undoes=create"])

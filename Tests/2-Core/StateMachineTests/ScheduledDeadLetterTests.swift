@@ -16,10 +16,10 @@ import Units
     node.job("a", notify: nil, schedule: "* * * * *")
   }
 
-  private mutating func failScheduledRuns(_ count: Int) -> [RecordID] {
+  private mutating func failScheduledRuns(_ count: Int, of schedule: Int = 0) -> [RecordID] {
     var failed: [RecordID] = []
     for _ in 0..<count {
-      node.fireSchedule()
+      node.fireSchedule(schedule)
       for grant in node.startAll() {
         node.fail(grant)
         failed.append(grant.execution)
@@ -44,6 +44,25 @@ import Units
     node.clean()
     #expect((manual + scheduled).filter { node.finished($0) != nil } == letters)
     try node.checkLedger()
+  }
+
+  @Test mutating func aJobThatUsesItsDateKeepsEveryFailedDate() {
+    found(at: 12)
+    node.edit("a", "handler", "command") { $0.command = "load $CARILLON_DUE" }
+    _ = node.worker(on: "a")
+    let failed = failScheduledRuns(12)
+    #expect(letters == failed)
+  }
+
+  @Test mutating func theFailuresOfOneScheduleDoNotReplaceThoseOfAnother() throws {
+    found(at: 12)
+    let full = failScheduledRuns(1)
+    let schedule = Schedule(name: "incremental", job: "a", timing: .cron("* * * * *"))
+    #expect(node.send(.createSchedule, CreateScheduleRequest(schedule: schedule)).isSuccess)
+    var others = failScheduledRuns(11, of: 1)
+    try node.continueReloaded()
+    others += failScheduledRuns(1, of: 1)
+    #expect(letters == full + others[2...])
   }
 
   @Test mutating func upgradedClusterDiscardsNothingUntilItOptsIn() throws {

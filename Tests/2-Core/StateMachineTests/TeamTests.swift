@@ -124,6 +124,10 @@ import Units
     #expect(node.send(.deleteTeam, DeleteTeamRequest(team: "a")).teamRule == .hasJobs)
     #expect(node.send(.disableAccess, Empty()).teamRule == .accessNeeded)
     try node.must(.deleteJob, DeleteJobRequest(job: "one"), by: "a-dev")
+    try node.must(
+      .createSecret, CreateSecretRequest(secret: SingleNode.secret("own", modules: ["a"])))
+    #expect(node.send(.deleteTeam, DeleteTeamRequest(team: "a")).teamRule == .hasSecrets)
+    try node.must(.deleteSecret, DeleteSecretRequest(secret: "own"))
     try node.must(.deleteTeam, DeleteTeamRequest(team: "a"))
     #expect(["a-dev", "a-worker"].allSatisfy { node.machine.access.rights(of: $0).grants.isEmpty })
     #expect(node.machine.access.teams.hosts.keys.sorted() == ["b-db", "b1"])

@@ -164,6 +164,64 @@ import Units
     #expect(bench.end(id) == "failed OUTPUT_MISSING")
   }
 
+  @Test(arguments: ["b=sub:a", "b=sub:first", "b=sub:a for-each=/payload/l"])
+  mutating func aSubFlowDoesNotGetTheOutputsOfItsEarlierRun(second: String) throws {
+    try bench.define("sub", [#"find condition="payload.t = a""#, "other", "use:find,other"])
+    try bench.define("f", ["first", #"a=sub:first {"t":"a"}"#, second])
+    bench.outputs = ["first": "dir=outer", "find": "file=a dir=inner"]
+    _ = try bench.start(#"{"l":[1]}"#)
+    try bench.run()
+    #expect(
+      Set(bench.values("use").split(separator: " | ")) == ["dir=inner file=a t=a", "dir=outer"])
+  }
+
+  @Test(arguments: [(["cursor=0"], "b=sub:a", "cursor=0"), ([], "b=sub when=always undoes=a", "")])
+  mutating func aSubFlowCanAskForTheOutputOfItsEarlierRun(
+    params: [String], second: String, first: String
+  )
+    throws
+  {
+    try bench.define("sub", ["use"], params: params)
+    try bench.define("f", ["a=sub", second])
+    bench.outputs = ["use": "cursor=1"]
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.values("use") == "\(first) | cursor=1")
+  }
+
+  @Test mutating func withoutAnEditionASubFlowsOutputLeavesADefaultAlone() throws {
+    bench.edition = nil
+    try bench.define("sub", ["inner"])
+    try bench.define("publish", params: ["table=orders", "file"])
+    try bench.define("f", ["x=sub", "use=publish:x"])
+    bench.outputs = ["inner": "table=scratch file=f"]
+    _ = try bench.start()
+    try bench.run()
+    #expect(bench.values("use") == "file=f table=orders")
+  }
+
+  @Test mutating func eachItemHasALineInEveryOutput() throws {
+    try bench.define("sub", ["name", #"export:name condition="outputs.name.table = t2""#])
+    try bench.define("f", ["each=sub for-each=/payload/l", "use:each"])
+    bench.outputs = ["name": "table=tITEM", "export": "file=fITEM"]
+    _ = try bench.start(#"{"l":[1,2,3]}"#)
+    try bench.run()
+    #expect(bench.values("use") == "file=\nf2\n table=t1\nt2\nt3")
+  }
+
+  @Test(arguments: [("each", "failed OUTPUT_AMBIGUOUS"), ("x=sub", "completed")])
+  mutating func aScriptDoesNotSilentlyLackTheOversizedOutputOfItems(step: String, end: String)
+    throws
+  {
+    try bench.define("sub", ["each"])
+    try bench.define(
+      "f", ["\(step) for-each=/payload/l", "use:\(step.prefix { $0 != "=" }) -- ./script"])
+    bench.outputs = ["each": "f=" + String(repeating: "x", count: 4_000)]
+    let id = try bench.start(#"{"l":\#(Array(1...20))}"#)
+    try bench.run()
+    #expect(bench.end(id) == end)
+  }
+
   @Test mutating func subFlowsAndItemsReturnTheirOutputs() throws {
     try bench.define("sub", ["one", "two:one"])
     try bench.define("load", params: ["table", "n:integer"])

@@ -40,7 +40,9 @@ import Units
         $0.code == .riskyDefault && $0.message.hasPrefix(steps) && $0.message.contains(key)
       }, "\(found)", sourceLocation: sourceLocation)
     #expect(warnings(job, settle) == [], sourceLocation: sourceLocation)
-    #expect(warnings(job) { $0.edition = 2027 } == [], sourceLocation: sourceLocation)
+    let current = warnings(job) { $0.edition = 2027 }
+    #expect(current.count == (key == "strictOutputs" ? 1 : 0), sourceLocation: sourceLocation)
+    #expect(!current.contains { $0.code == .riskyDefault }, sourceLocation: sourceLocation)
     let upgraded = warnings(job.upgraded(to: .of2027)) { $0.edition = nil }
     #expect(!upgraded.contains { $0.code == .riskyDefault }, sourceLocation: sourceLocation)
   }
@@ -90,6 +92,23 @@ import Units
     expectTrap("repeatOnChange", in: stale, about: "step 'b':") { $0.repeatOnChange = true }
     #expect(warnings(stale) { $0.steps[0].command = "x" } == [])
     #expect(warnings(stale) { $0.steps[3].undoes = ["a", "b"] } == [])
+  }
+
+  @Test(arguments: [
+    (["a -- WRITE", "b -- WRITE", "c:a,b -- x"], ["strictOutputs"]),
+    (["a -- WRITE", "b -- WRITE", #"c:a,b condition="outputs.a.file = 1" -- x"#], []),
+    (["a=writer", "b=writer", "c:a,b -- x"], []),
+    (["a for-each=/payload/l -- WRITE", "b for-each=/outputs/a/files -- x"], ["forEach"]),
+    (["a for-each=/payload/l -- WRITE", "b for-each=/outputs/a/file -- x"], []),
+    (["a for-each=/payload/l -- ./script", "b for-each=/outputs/a/files -- x"], []),
+  ])
+  func outputsThatCannotBeUsed(steps: [String], keys: [String]) throws {
+    var job = Job(name: "f")
+    job.edition = 2027
+    job.steps = try steps.map {
+      try FlowStep(parsing: $0.replacing("WRITE", with: Self.writesFile))
+    }
+    #expect(warnings(job).flatMap(\.subjects) == keys)
   }
 
   @Test func cleanupSteps() throws {

@@ -76,10 +76,12 @@ import Units
     #"{"event":"e","id":"\#(id)","offset":\#(id),"time":"t","source":"s"\#(more),"payload":{}}"#
   }
 
-  private func recent(_ text: String, command: String = "true") -> RecentRuns {
+  private func recent(_ text: String, isDated: Bool = false) -> RecentRuns {
     var job = Job(name: "a")
-    (job.payloadSchema, job.command) = (Self.schema, command)
-    return RecentRuns(Self.runs(text) + Self.runs(text), of: job)
+    job.payloadSchema = Self.schema
+    var runs = RecentRuns(Self.runs(text) + Self.runs(text), of: job)
+    runs.isDated = isDated
+    return runs
   }
 
   private func step(_ runs: RecentRuns) -> String? {
@@ -95,7 +97,7 @@ import Units
   }
 
   @Test func jobThatUsesItsDateOwesEachDate() {
-    let runs = recent("failed eu@1; failed eu@2; done eu@3", command: "report $CARILLON_DUE")
+    let runs = recent("failed eu@1; failed eu@2; done eu@3", isDated: true)
     #expect(step(runs) == "2" && runs.undone.count == 2)
     #expect(runs.warning(aboutRepeating: "1")?.code == .otherSuccess)
   }

@@ -10,6 +10,7 @@ import Units
     var stored: [String: AddHostRequest] = [:]
     var warnings: [String] = []
     var vanished: [String] = []
+    var joined: [String] = []
 
     /// Each host as its name, its source and its groups other than `all`.
     var summary: String {
@@ -41,8 +42,32 @@ import Units
         source: command.source,
         isComplete: command.prune || command.source != nil, flags: command.flags, stored: stored)
       (warnings, vanished) = (plan.warnings, plan.vanishedGroups(of: stored))
+      joined = plan.joinedGroups(of: stored)
       for host in plan.hosts + plan.left { stored[host.host] = host }
     }
+  }
+
+  @Test func anotherFileWithTheSameNamesDoesNotTakeOverTheMachines() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web:p1 b:db:p2 --source=production")
+    #expect(throws: Problem.self) { try hosts.load("a:web:s1 b:db:s2") }
+    try hosts.load("a:web:p1 b:db:p3")
+    try hosts.load("a:web:p4 b:db:p5 --source=production")
+  }
+
+  @Test func aSecondSourceNamesTheJobsThatGetItsHosts() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:db --source=staging")
+    try hosts.load("c:web --source=production")
+    let jobs = [
+      "wipe": "group.web = true", "safe": "import.source = staging AND group.web = true",
+      "db": "group.db = true",
+    ]
+    .map { Job(name: $0.key, placement: Placement(required: $0.value)) }
+    let warnings = ImportPlan.warnings(vanished: [], removed: [], joined: hosts.joined, jobs: jobs)
+    #expect(warnings.count == 1 && warnings[0].contains("both: wipe;"))
+    try hosts.load("c:web d:web --source=production")
+    #expect(hosts.joined == [])
   }
 
   @Test(arguments: [

@@ -73,7 +73,7 @@ class Events(ConsoleTest):
         self.press("Redeliver…", within=self.row(f"#{offsets[1]}"))
         self.sees("1 dead letter")
         self.press("Redeliver")
-        self.sees("Succeeded")
+        self.sees("Queued")
         self.assertEqual([d["event"]["offset"] for d in self.site.fetch("racks")], offsets[1:2])
         self.press("racks", "Discard all…")
         self.sees("2 dead letters")
@@ -108,7 +108,7 @@ class Events(ConsoleTest):
         self.sees("2 events", "--to job:register-dns")
         self.assertEqual(len(self.site.executions('job = "register-dns"')), 3)
         self.press("Replay")
-        self.sees("Succeeded", "2 of 2")
+        self.sees("Queued", "2 of 2")
         eventually("two more", lambda: len(self.site.executions('job = "register-dns"')) == 5)
 
     def test_a_filter_over_the_payload_also_holds_for_new_events(self):

@@ -215,7 +215,7 @@ class Jobs(ConsoleTest):
                 expect(self.main.locator(".count")).to_have_text("3 executions")
                 self.assertFalse(any(effect(self.site.get(path)) for path in paths))
                 self.press(buttons[verb][1])
-                self.sees("Succeeded", "3 of 3")
+                self.sees("Queued" if verb == "Requeue" else "Succeeded", "3 of 3")
                 for path in paths:
                     eventually(verb, lambda path=path, effect=effect: effect(self.site.get(path)))
         self.assertIn(bystander, dead_letters())

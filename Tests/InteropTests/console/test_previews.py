@@ -91,6 +91,26 @@ class Previews(ConsoleTest):
         self.assertIn("warning: a later run succeeded", self.said_by(*rerun[1]))
         self.assertIn("warning: the schedule 'nightly' passes", self.said_by("run", "purge"))
 
+    def test_a_rerun_says_that_the_schedules_values_have_changed(self):
+        self.create("copy", "true")
+        old = self.fire("copy", "FAILED")
+        self.site.ctl("schedule", "update", "copy/nightly", "--payload", '{"mode": "live"}')
+        rerun = (f"/executions/{old}/requeue", ["execution", "requeue", old])
+        changed = "other values for mode", "copy/nightly"
+        self.assert_both_say(*rerun, ("dry", "from the earlier run"), changed)
+
+    def test_a_rerun_says_that_a_lost_attempt_may_have_done_its_work(self):
+        worker = self.site.add_worker("payer", "--label", "role=payer")
+        flags = "--on", "role=payer", "--on-lost", "fail", "--kill-grace", "1s"
+        self.site.ctl("job", "create", "pay", "--command", "sleep 60", *flags)
+        self.addCleanup(self.site.ctl, "job", "delete", "pay", "--yes", "--live", "cancel")
+        run = self.site.enqueue("pay", "RUNNING")
+        worker.kill()
+        self.site.wait(run, "FAILED")
+        self.assertIn("may have done its work", self.said_by("job", "get", "pay"))
+        rerun = (f"/executions/{run}/requeue", ["execution", "requeue", run])
+        self.assert_both_say(*rerun, None, ("may have done its work", run))
+
     def test_a_script_finds_its_own_run_first_in_the_combined_output(self):
         self.create("merge", "true")
         for words in "schedule trigger merge/nightly", "run merge":

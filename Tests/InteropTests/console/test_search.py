@@ -134,7 +134,9 @@ class Executions(ListTest):
         counts("3 executions", "1 Cancelled", "2 Completed")
         self.field("Include completed executions").uncheck()
         self.press("Run executions again")
-        self.sees("Succeeded", "1 of 1")
+        self.sees("Queued", "1 of 1")
+        self.press("See how they end")
+        self.sees("1 execution")
         self.assertEqual(requeued(), [first, second])
 
     def test_an_empty_filter_requeues_nothing(self):

@@ -165,6 +165,11 @@ class Errors(ProjectCase):
                 self.assertTrue(self.finished(task.enqueue()).return_value)
             self.assertEqual(len(set(app.calls)), loops)
 
+    def test_a_lone_surrogate_does_not_hide_the_error(self):
+        app = self.deploy("@job(retries=0)\n@task\ndef work(): raise ValueError(chr(0xDC80))")
+        self.start_worker()
+        self.assertIs(self.finished(app.work.enqueue()).errors[-1].exception_class, ValueError)
+
     def test_a_drain_that_fails_a_task_is_named_in_its_error(self):
         app = self.deploy(BLOCKING.format('retry={"on_lost": "fail"}, kill_grace=0.1'))
         worker, result = self.start_worker(), app.work.enqueue()
@@ -193,6 +198,21 @@ class Overruns(ProjectCase):
             self.assertEqual((self.finished(result).return_value, result.attempts), (1, 1))
             self.assertEqual(self.seen, ["READY", "RUNNING", "SUCCESSFUL"])
             self.doCleanups(), self.setUp()
+
+    def test_a_coroutine_that_blocks_beyond_its_timeout_is_not_repeated(self):
+        app = self.deploy("""
+            @job(edition=2027, timeout=0.3, kill_grace=0.1, retries=1)
+            @task
+            async def work():
+                calls.append(1)
+                release.wait(60)
+                return len(calls)
+        """)
+        self.start_worker()
+        result = app.work.enqueue()
+        eventually("the overrun", lambda: self.execution(result).stop_error)
+        app.release.set()
+        self.assertEqual(self.finished(result).return_value, 1)
 
     def test_its_own_exception_counts_too_and_the_retry_comes_afterwards(self):
         app, result = self.overrun("retries=1", True)

@@ -140,6 +140,17 @@ class WaitingWork(DeployCase):
             (ended.state, ended.job_version), (ended.COMPLETED, self.job(name).version)
         )
 
+    def test_a_follow_up_follows_a_rename(self):
+        for name in "pay", "mail":
+            self.client.apply_job(name)
+        self.ctl("job rename mail send-mail")
+        paid = self.client.enqueue("pay")
+        worker = carillon.Worker(self.cluster.addresses)
+        worker.handler("pay")(lambda context: context.enqueue("mail", 7))
+        worker.run(burst=True)
+        self.assertEqual(self.client.execution(paid).state, api.Execution.COMPLETED)
+        self.assertEqual(len(self.ctl("execution list --job send-mail -o name").split()), 1)
+
     @for_both
     def test_a_prune_warns(self, library, name):
         gone = f"{name}-gone"

@@ -368,3 +368,21 @@ class Takeover(LearnedAddress):
         self.take_over(client._nodes, "carillon_members")
         client._nodes.channel(self.given.address)
         self.assert_only_proofs_arrive()
+
+
+class OldMajority(unittest.TestCase):
+    def test_it_stops_when_it_meets_its_successor_at_any_members_address(self):
+        cluster = self.enterContext(Cluster(3, "--workers", 0)).start()
+        *old, kept = cluster.nodes.values()
+        for node in cluster.nodes.values():
+            node.kill()
+        cluster.ctl("recover", "--data", kept.data, "--yes")
+        kept.arguments = ["--workers", 0]
+        kept.start().wait_for_ports()
+        cluster.ctl("member", "list", "--wait-voters", 1, "--endpoint", kept.address)
+        for node in old:
+            node.start()
+        for node in old:
+            status, output = node.wait()
+            self.assertEqual(status, 65)
+            self.assertIn("its successor", output)

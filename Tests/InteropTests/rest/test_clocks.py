@@ -43,6 +43,16 @@ class Clocks(unittest.TestCase):
             cluster.ctl("cluster", "confirm-time", "--yes")
         eventually("the warning after the command", is_ignored)
 
+    def test_a_node_with_a_fast_clock_joins_only_once_it_is_right(self):
+        cluster = self.enterContext(Cluster(1, "--workers", 0)).start()
+        new = cluster.add_node("n2")
+        set_clock(new, "+2h")
+        new.start().wait_for("ahead of the leader's")
+        self.assertEqual(cluster.ctl("member", "list", "-o", "name").split(), ["n1"])
+        new.kill()
+        set_clock(new, "+0")
+        cluster.start()
+
     def test_an_ignored_jump_does_not_stop_the_heartbeat(self):
         beats = []
 

@@ -88,6 +88,21 @@ class Approvals(Case):
         self.assertEqual(self.ann.ended(run)["state"], "COMPLETED")
         self.ann("job delete pay --yes", status=DENIED)
 
+    def test_revoking_the_last_approver_does_not_let_the_operators_approve(self):
+        ops, lead = self.company.person("ops"), "lead"
+        self.admin(f"team create audit --operators ops --approvers {lead}")
+        ops("job create close --command true --approval operator")
+        run = ops.start("close")
+        self.admin(f"access revoke {lead}")
+        self.assertIn("only admins", self.admin("team get audit"))
+        ops(f"execution approve {run}", status=INVALID)
+        self.admin("team update audit --approvers ''")
+        ops(f"execution approve {run}")
+
+    def test_a_teams_role_does_not_pretend_to_replace_a_wider_one(self):
+        self.admin("access grant zoe operator")
+        self.assertIn("is now also", self.admin("access grant zoe operator --team web"))
+
     def test_a_rule_names_its_approvers_and_excludes_the_last_editor(self):
         self.admin("team update web --operators kim --operators max")
         kim, other = self.company.person("kim"), self.company.person("max")

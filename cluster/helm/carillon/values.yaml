@@ -59,7 +59,7 @@ nodes:
 workers:
   replicas: 2
   slots: 4
-  # How long a stopping worker lets its jobs finish. The pod's grace period follows from it.
+  # How long a stopping worker lets its jobs finish, at most a day. The pod's grace period follows from it.
   drainSeconds: 600
   # Labels by which jobs can select these workers.
   labels: {}

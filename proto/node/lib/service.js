@@ -14,6 +14,10 @@ const { now, toSeconds } = require("./time");
 const SIGNALS = ["SIGINT", "SIGTERM"];
 /** A signal to a process group arrives twice if a wrapper, such as `npm start`, also forwards it. */
 const ECHO_SECONDS = 1;
+/** How long the program may clean up after a signal, while a handler that has lost its attempt still runs. */
+const EXIT_SECONDS = 1;
+/** The services of this process that are running, and whether a signal has left a handler of one behind. */
+const live = { count: 0, mustExit: false };
 
 /**
  * What a worker and a consumer runner share. Handlers run on the program's own event loop. A background
@@ -169,7 +173,15 @@ class Service extends EventEmitter {
       void this.stop(name !== first.name || now() >= first.time + ECHO_SECONDS ? 0 : undefined);
     };
     if (handleSignals) for (const name of SIGNALS) process.on(name, onSignal);
+    live.count += 1;
     await (this.#ended = new Promise((resolve) => thread.on("exit", resolve)));
+    live.count -= 1;
+    // Another worker is repeating the handler's work. Only the end of the process can stop the handler.
+    live.mustExit ||= Boolean(first) && this.#running.size > 0;
+    if (live.mustExit && live.count === 0) {
+      caller.warn("exiting, because a handler is still running after the drain time");
+      setTimeout(() => process.exit(), EXIT_SECONDS * 1000).unref();
+    }
     for (const name of SIGNALS) process.off(name, onSignal);
     for (const key of this.#running.keys()) this.#abort(key, "the connection to the cluster has ended");
     this.#thread = undefined;

@@ -169,3 +169,19 @@ test("an error that a handler does not await fails only its attempt, or causes a
   assert.doesNotMatch(stderr, /sesame/);
   assert.deepEqual([exit?.code, /Error: the program's own/.test(stderr)], [1, true]);
 });
+
+const STUBBORN = `
+  const stubborn = () => {
+    process.kill(process.pid, "SIGTERM");
+    return new Promise((resolve) => setTimeout(() => resolve(console.log("finished")), 60_000));
+  };
+  new (require("carillon").Worker)({ handlers: { stubborn }, drainTime: 0 }).run().then(() => console.log("cleanup"));
+`;
+
+test("after a signal, a handler that has lost its attempt does not run on beside its repeat", async () => {
+  await enqueue(["stubborn"], { timeouts: { killGrace: 0.1 } });
+  const [exit, stdout] = await new Promise((resolve) => {
+    execFile(process.execPath, ["-e", STUBBORN], { cwd: __dirname }, (...values) => resolve(values));
+  });
+  assert.deepEqual([exit, stdout], [null, "cleanup\n"]);
+});

@@ -38,6 +38,8 @@ class Work:
         """`deadline` is a time of `time.monotonic`. Without `is_awaited`, the work is only recorded."""
         self.is_awaited, self._deadline, self._warn = is_awaited, deadline, warn
         self.is_open = True
+        #: Whether the handler's own code has ended, so that a cancellation could only spoil its outcome.
+        self.has_ended = False
         self.futures: set[Any] = set()
         #: Has one item for each call that is running in an executor's thread.
         self.threads: list[None] = []

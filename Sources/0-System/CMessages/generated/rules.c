@@ -432,6 +432,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {12, 77, 4, 8, 0},
   {65535, 78, 4, 8, 0},
   {65535, 0, 0, 13, 0},
+  {12, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
   {12, 0, 0, 8, 0},
   {12, 0, 2, 0, 0},
@@ -3972,6 +3973,7 @@ const char *const carillon_field_names[] = {
   "last_sync",
   "reach",
   "warnings",
+  "lost_approver",
   NULL,
   "time",
   "commit",
@@ -7158,416 +7160,416 @@ const carillon_message_rule carillon_message_rules[] = {
   {383, 15, 65535, 0, 0}, /* carillon.v1.AuditEvent */
   {398, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
   {403, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {407, 23, 65535, 0, 0}, /* carillon.v1.Team */
-  {430, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
-  {434, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
-  {442, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
-  {445, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
-  {447, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
-  {452, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
-  {455, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
-  {460, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
-  {464, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
-  {467, 32, 65535, 0, 0}, /* carillon.v1.Operation */
-  {499, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
-  {504, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {506, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {511, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {516, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {518, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {520, 148, 65535, 0, 0}, /* carillon.v1.Execution */
-  {668, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
-  {672, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
-  {679, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {687, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {711, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {723, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {727, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
-  {740, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {773, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {779, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {781, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {783, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {787, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {799, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {804, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {806, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {811, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
-  {817, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {820, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {831, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
-  {836, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
-  {844, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {849, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {857, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {860, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {865, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {874, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {882, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {890, 7, 65535, 0, 0}, /* carillon.v1.SearchLogsRequest */
-  {897, 9, 65535, 0, 0}, /* carillon.v1.SearchLogsResponse */
-  {906, 3, 65535, 0, 0}, /* carillon.v1.SearchLogsResponse.Match */
-  {909, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {915, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {922, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {925, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {927, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {934, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {939, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {972, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {975, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {980, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {983, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
-  {985, 5, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
-  {990, 9, 65535, 0, 0}, /* carillon.v1.RunPlan */
-  {999, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
-  {1004, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
-  {1036, 4, 65535, 0, 0}, /* carillon.v1.RunPlan.Value */
-  {1040, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
-  {1054, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
-  {1056, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
-  {1062, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
-  {1070, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {1131, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {1135, 6, 11, 0, 0}, /* carillon.v1.Pause */
-  {1141, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {1144, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {1146, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {1152, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {1157, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {1162, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {1166, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {1171, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {1173, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {1178, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {1182, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {1187, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {1192, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {1195, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {1204, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {1212, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {1217, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {1222, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {1227, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {1236, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {1242, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {1245, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {1266, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {1269, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {1271, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {1276, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {1279, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {1284, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {1288, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1292, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1297, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1314, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1320, 51, 65535, 0, 0}, /* carillon.v1.Launch */
-  {1371, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
-  {1376, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
-  {1381, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
-  {1384, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
-  {1387, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1400, 96, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1496, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
-  {1517, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {1522, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {1525, 31, 12, 0, 0}, /* carillon.v1.Complete */
-  {1556, 31, 11, 0, 0}, /* carillon.v1.Fail */
-  {1587, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {1591, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
-  {1600, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
-  {1612, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1614, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1618, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
-  {1624, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
-  {1637, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1639, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1642, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1645, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1653, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1659, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1664, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1666, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1677, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1680, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1684, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1686, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1688, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1692, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1696, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1702, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1706, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1710, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1712, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1716, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1719, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1723, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1726, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1730, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1733, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1737, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1739, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1745, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
-  {1751, 26, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1777, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1782, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1787, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1789, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1794, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
-  {1797, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
-  {1811, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
-  {1813, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1851, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1854, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1858, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1860, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1865, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1870, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1875, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1880, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1882, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1886, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1891, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1925, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1928, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1930, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1935, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1938, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1943, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1947, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1956, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1960, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1963, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1965, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1972, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1982, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1985, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1989, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1992, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {2042, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {2047, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {2051, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {2058, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {2099, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {2099, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {2103, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
-  {2106, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
-  {2114, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {2123, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {2127, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
-  {2131, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {2136, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {2144, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {2148, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {2150, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {2154, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {2156, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {2160, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {2166, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
-  {2168, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
-  {2171, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {2176, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {2184, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
-  {2190, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {2194, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {2197, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {2201, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {2201, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {2207, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {2229, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {2232, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {2235, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {2240, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {2242, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {2244, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {2250, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {2259, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {2267, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {2273, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {2277, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {2282, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {2285, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {2289, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {2292, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {2299, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {2304, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {2312, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {2321, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {2359, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {2362, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {2364, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {2369, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {2372, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {2377, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {2381, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {2428, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {2431, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {2433, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {2438, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {2441, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {2446, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {2450, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {2454, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {2456, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {2461, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {2467, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {2471, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {2474, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {2477, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {2483, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {2485, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {2487, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {2489, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {2494, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {2499, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {2503, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {2507, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {2510, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {2516, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {2518, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
-  {2521, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
-  {2523, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
-  {2527, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
-  {2530, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {2535, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {2541, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {2544, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {2548, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {2552, 35, 65535, 0, 0}, /* carillon.v1.Host */
-  {2587, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
-  {2593, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
-  {2596, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
-  {2600, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
-  {2602, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
-  {2608, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
-  {2613, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
-  {2620, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
-  {2623, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {2627, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {2632, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {2634, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
-  {2640, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
-  {2642, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
-  {2645, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
-  {2651, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {2653, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {2655, 103, 65535, 0, 0}, /* carillon.v1.Job */
-  {2758, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
-  {2788, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
-  {2804, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
-  {2808, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
-  {2811, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
-  {2814, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
-  {2819, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {2822, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {2825, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {2828, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {2830, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {2837, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {2842, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {2851, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {2856, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2887, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2892, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2895, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2898, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2906, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2911, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
-  {2916, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2921, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2924, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2929, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2941, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2958, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2960, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2966, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2971, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2974, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2978, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2992, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2997, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {3000, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {3010, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {3014, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {3016, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {3019, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {3025, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {3031, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {3033, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {3035, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {3038, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {3043, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {3066, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {3074, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {3081, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {3085, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
-  {3098, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {3103, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {3111, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {3113, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {3118, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {3127, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {3129, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {3134, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {3138, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {3141, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {3146, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {3151, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {3155, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {3158, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {3161, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {3168, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
-  {3175, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
-  {3216, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {3247, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {3279, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
-  {3293, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {3293, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {3298, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {3301, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {3303, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {3306, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {3309, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {3314, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {3318, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {3324, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {3327, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {3330, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {3332, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {3334, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {3336, 14, 65535, 0, 0}, /* carillon.v1.Incident */
-  {3350, 20, 11, 0, 0}, /* carillon.v1.Silence */
-  {3370, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
-  {3375, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
-  {3378, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
-  {3382, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
-  {3385, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
-  {3390, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
-  {3393, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
-  {3395, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {3416, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {3419, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {3421, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {3426, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {3429, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {3434, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {3438, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {3440, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {3442, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {3446, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {3450, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {3455, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {3458, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {3462, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {3467, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {3469, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {3473, 47, 65535, 0, 0}, /* carillon.v1.Settings */
-  {3520, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
-  {3526, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {3526, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {3531, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {3534, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {407, 24, 65535, 0, 0}, /* carillon.v1.Team */
+  {431, 4, 12, 0, 0}, /* carillon.v1.Team.Sync */
+  {435, 8, 65535, 0, 0}, /* carillon.v1.Team.Reach */
+  {443, 3, 65535, 0, 0}, /* carillon.v1.CreateTeamRequest */
+  {446, 2, 65535, 0, 0}, /* carillon.v1.GetTeamRequest */
+  {448, 5, 65535, 0, 0}, /* carillon.v1.ListTeamsRequest */
+  {453, 3, 65535, 0, 0}, /* carillon.v1.ListTeamsResponse */
+  {456, 5, 65535, 2, 1}, /* carillon.v1.UpdateTeamRequest */
+  {461, 4, 12, 0, 0}, /* carillon.v1.DeleteTeamRequest */
+  {465, 3, 12, 0, 0}, /* carillon.v1.RecordSyncRequest */
+  {468, 32, 65535, 0, 0}, /* carillon.v1.Operation */
+  {500, 5, 12, 0, 0}, /* carillon.v1.Operation.FailedRun */
+  {505, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {507, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {512, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {517, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {519, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {521, 148, 65535, 0, 0}, /* carillon.v1.Execution */
+  {669, 4, 12, 0, 0}, /* carillon.v1.OmittedHosts */
+  {673, 7, 65535, 0, 0}, /* carillon.v1.FailedPart */
+  {680, 8, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {688, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {712, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {724, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {728, 13, 12, 0, 0}, /* carillon.v1.ApprovalState */
+  {741, 33, 12, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {774, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {780, 2, 12, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {782, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {784, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {788, 12, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {800, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {805, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {807, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {812, 6, 10, 0, 0}, /* carillon.v1.AbandonExecutionRequest */
+  {818, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {821, 11, 12, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {832, 5, 12, 0, 0}, /* carillon.v1.RequeuePlan */
+  {837, 8, 12, 0, 0}, /* carillon.v1.RequeuePlan.Part */
+  {845, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {850, 8, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {858, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {861, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {866, 9, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {875, 8, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {883, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {891, 7, 65535, 0, 0}, /* carillon.v1.SearchLogsRequest */
+  {898, 9, 65535, 0, 0}, /* carillon.v1.SearchLogsResponse */
+  {907, 3, 65535, 0, 0}, /* carillon.v1.SearchLogsResponse.Match */
+  {910, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {916, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {923, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {926, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {928, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {935, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {940, 33, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {973, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {976, 5, 10, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {981, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {984, 2, 65535, 0, 0}, /* carillon.v1.GetRunPlanRequest */
+  {986, 5, 65535, 0, 0}, /* carillon.v1.PreviewRunRequest */
+  {991, 9, 65535, 0, 0}, /* carillon.v1.RunPlan */
+  {1000, 5, 65535, 0, 0}, /* carillon.v1.RunPlan.Host */
+  {1005, 32, 65535, 0, 0}, /* carillon.v1.RunPlan.Part */
+  {1037, 4, 65535, 0, 0}, /* carillon.v1.RunPlan.Value */
+  {1041, 14, 12, 0, 0}, /* carillon.v1.RunCommandRequest */
+  {1055, 2, 65535, 0, 0}, /* carillon.v1.GetExecutionChangesRequest */
+  {1057, 6, 10, 0, 0}, /* carillon.v1.ExecutionChanges */
+  {1063, 8, 10, 0, 0}, /* carillon.v1.ExecutionChanges.Change */
+  {1071, 61, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {1132, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {1136, 6, 11, 0, 0}, /* carillon.v1.Pause */
+  {1142, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {1145, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {1147, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {1153, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {1158, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {1163, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {1167, 5, 11, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {1172, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {1174, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {1179, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {1183, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {1188, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {1193, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {1196, 9, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {1205, 8, 12, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {1213, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {1218, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {1223, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {1228, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {1237, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {1243, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {1246, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {1267, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {1270, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {1272, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {1277, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {1280, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {1285, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {1289, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1293, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1298, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1315, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1321, 51, 65535, 0, 0}, /* carillon.v1.Launch */
+  {1372, 5, 65535, 0, 0}, /* carillon.v1.StopOrder */
+  {1377, 5, 65535, 0, 0}, /* carillon.v1.SharedWorkspace */
+  {1382, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesRequest */
+  {1385, 3, 65535, 0, 0}, /* carillon.v1.CheckWorkspacesResponse */
+  {1388, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1401, 96, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1497, 21, 11, 0, 0}, /* carillon.v1.ChildResult */
+  {1518, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {1523, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {1526, 31, 12, 0, 0}, /* carillon.v1.Complete */
+  {1557, 31, 11, 0, 0}, /* carillon.v1.Fail */
+  {1588, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {1592, 9, 11, 0, 0}, /* carillon.v1.AttemptReport */
+  {1601, 12, 10, 0, 0}, /* carillon.v1.LogChunk */
+  {1613, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1615, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1619, 6, 10, 0, 0}, /* carillon.v1.ProgressReport */
+  {1625, 13, 12, 0, 0}, /* carillon.v1.WorkRequest */
+  {1638, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1640, 3, 11, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1643, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1646, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1654, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1660, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1665, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1667, 11, 65535, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1678, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1681, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1685, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1687, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1689, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1693, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1697, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1703, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1707, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1711, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1713, 4, 12, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1717, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1720, 4, 11, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1724, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1727, 4, 10, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1731, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1734, 4, 10, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1738, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1740, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1746, 6, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1752, 26, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1778, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1783, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1788, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1790, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1795, 3, 65535, 0, 0}, /* carillon.v1.InheritedValues */
+  {1798, 14, 12, 0, 0}, /* carillon.v1.ReportRunRequest */
+  {1812, 2, 12, 0, 0}, /* carillon.v1.ReportRunResponse */
+  {1814, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1852, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1855, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1859, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1861, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1866, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1871, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1876, 5, 11, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1881, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1883, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1887, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1892, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1926, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1929, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1931, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1936, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1939, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1944, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1948, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1957, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1961, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1964, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1966, 7, 11, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1973, 10, 11, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1983, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1986, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1990, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1993, 50, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {2043, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {2048, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {2052, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {2059, 41, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {2100, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {2100, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {2104, 3, 65535, 0, 0}, /* carillon.v1.GetEndpointsRequest */
+  {2107, 8, 65535, 0, 0}, /* carillon.v1.Endpoints */
+  {2115, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {2124, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {2128, 4, 65535, 0, 0}, /* carillon.v1.MoveMemberRequest */
+  {2132, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {2137, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {2145, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {2149, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {2151, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {2155, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {2157, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {2161, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {2167, 2, 11, 0, 0}, /* carillon.v1.ConfirmTimeRequest */
+  {2169, 3, 11, 0, 0}, /* carillon.v1.ConfirmTimeResponse */
+  {2172, 5, 11, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {2177, 8, 11, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {2185, 6, 11, 0, 0}, /* carillon.v1.ReleaseResponse.PossibleRuns */
+  {2191, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {2195, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {2198, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {2202, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {2202, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {2208, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {2230, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {2233, 3, 11, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {2236, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {2241, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {2243, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {2245, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {2251, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {2260, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {2268, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {2274, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {2278, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {2283, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {2286, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {2290, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {2293, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {2300, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {2305, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {2313, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {2322, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {2360, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {2363, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {2365, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {2370, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {2373, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {2378, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {2382, 47, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {2429, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {2432, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {2434, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {2439, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {2442, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {2447, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {2451, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {2455, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {2457, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {2462, 6, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {2468, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {2472, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {2475, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {2478, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {2484, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {2486, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {2488, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {2490, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {2495, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {2500, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {2504, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {2508, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {2511, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {2517, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {2519, 3, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesRequest */
+  {2522, 2, 10, 0, 0}, /* carillon.v1.ReleaseDeliveriesResponse */
+  {2524, 4, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesRequest */
+  {2528, 3, 10, 0, 0}, /* carillon.v1.ExtendDeliveriesResponse */
+  {2531, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {2536, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {2542, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {2545, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {2549, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {2553, 35, 65535, 0, 0}, /* carillon.v1.Host */
+  {2588, 6, 65535, 0, 0}, /* carillon.v1.Host.Work */
+  {2594, 3, 12, 0, 0}, /* carillon.v1.HostOwners */
+  {2597, 4, 12, 0, 0}, /* carillon.v1.AssignHostRequest */
+  {2601, 2, 65535, 0, 0}, /* carillon.v1.AssignHostResponse */
+  {2603, 6, 12, 0, 0}, /* carillon.v1.HostConnection */
+  {2609, 5, 65535, 0, 0}, /* carillon.v1.ConnectionTest */
+  {2614, 7, 12, 0, 0}, /* carillon.v1.AddHostRequest */
+  {2621, 3, 65535, 0, 0}, /* carillon.v1.AddHostResponse */
+  {2624, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {2628, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {2633, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {2635, 6, 11, 0, 0}, /* carillon.v1.DrainHostRequest */
+  {2641, 2, 11, 0, 0}, /* carillon.v1.ResumeHostRequest */
+  {2643, 3, 65535, 0, 0}, /* carillon.v1.PreviewDrainRequest */
+  {2646, 6, 65535, 0, 0}, /* carillon.v1.PreviewDrainResponse */
+  {2652, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {2654, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {2656, 103, 65535, 0, 0}, /* carillon.v1.Job */
+  {2759, 30, 12, 0, 0}, /* carillon.v1.FlowStep */
+  {2789, 16, 65535, 0, 0}, /* carillon.v1.JobRevision */
+  {2805, 4, 65535, 0, 0}, /* carillon.v1.ListJobVersionsRequest */
+  {2809, 3, 65535, 0, 0}, /* carillon.v1.ListJobVersionsResponse */
+  {2812, 3, 65535, 0, 0}, /* carillon.v1.GetJobVersionRequest */
+  {2815, 5, 10, 0, 0}, /* carillon.v1.RollbackJobRequest */
+  {2820, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {2823, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {2826, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {2829, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {2831, 7, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {2838, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {2843, 9, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {2852, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2857, 31, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2888, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2893, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2896, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2899, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2907, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2912, 5, 11, 0, 0}, /* carillon.v1.RenameJobRequest */
+  {2917, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2922, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2925, 5, 11, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2930, 12, 10, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2942, 17, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2959, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2961, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2967, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2972, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2975, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2979, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2993, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2998, 3, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {3001, 10, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {3011, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {3015, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {3017, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {3020, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {3026, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {3032, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {3034, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {3036, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {3039, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {3044, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {3067, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {3075, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {3082, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {3086, 13, 10, 0, 0}, /* carillon.v1.Module.Route */
+  {3099, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {3104, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {3112, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {3114, 5, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {3119, 9, 11, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {3128, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {3130, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {3135, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {3139, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {3142, 5, 11, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {3147, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {3152, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {3156, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {3159, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {3162, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {3169, 7, 10, 0, 0}, /* carillon.v1.CallHookRequest */
+  {3176, 41, 12, 0, 0}, /* carillon.v1.NoticeSettings */
+  {3217, 31, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {3248, 32, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {3280, 14, 12, 0, 0}, /* carillon.v1.NoticeIncident */
+  {3294, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {3294, 5, 12, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {3299, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {3302, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {3304, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {3307, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {3310, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {3315, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {3319, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {3325, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {3328, 3, 10, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {3331, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {3333, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {3335, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {3337, 14, 65535, 0, 0}, /* carillon.v1.Incident */
+  {3351, 20, 11, 0, 0}, /* carillon.v1.Silence */
+  {3371, 5, 65535, 0, 0}, /* carillon.v1.ListIncidentsRequest */
+  {3376, 3, 65535, 0, 0}, /* carillon.v1.ListIncidentsResponse */
+  {3379, 4, 11, 0, 0}, /* carillon.v1.AcknowledgeIncidentRequest */
+  {3383, 3, 11, 0, 0}, /* carillon.v1.CreateSilenceRequest */
+  {3386, 5, 65535, 0, 0}, /* carillon.v1.ListSilencesRequest */
+  {3391, 3, 65535, 0, 0}, /* carillon.v1.ListSilencesResponse */
+  {3394, 2, 11, 0, 0}, /* carillon.v1.DeleteSilenceRequest */
+  {3396, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {3417, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {3420, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {3422, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {3427, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {3430, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {3435, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {3439, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {3441, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {3443, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {3447, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {3451, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {3456, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {3459, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {3463, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {3468, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {3470, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {3474, 47, 65535, 0, 0}, /* carillon.v1.Settings */
+  {3521, 6, 11, 0, 0}, /* carillon.v1.LogBucket */
+  {3527, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {3527, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {3532, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {3535, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -7698,6 +7700,7 @@ const uint16_t carillon_value_rules[] = {
   65534,
   65534,
   65534,
+  12,
   12,
   12,
   12,
@@ -8218,6 +8221,7 @@ const char *const carillon_value_names[] = {
   "LATER_SUCCESS",
   "SCHEDULE_VALUES_DIFFER",
   "OTHER_SUCCESS",
+  "OUTCOME_UNKNOWN",
   "BACKOFF_UNSPECIFIED",
   "FIXED",
   "EXPONENTIAL",
@@ -8596,64 +8600,64 @@ const char *const carillon_value_names[] = {
 
 const carillon_enum_rule carillon_enum_rules[] = {
   {0, 17}, /* carillon.v1.Access.Role */
-  {17, 118}, /* carillon.v1.Warning.Code */
-  {135, 3}, /* carillon.v1.RetryPolicy.Backoff */
-  {138, 3}, /* carillon.v1.RetryPolicy.OnLost */
-  {141, 7}, /* carillon.v1.Deduplication.Conflict */
-  {148, 4}, /* carillon.v1.Target.Mode */
-  {152, 3}, /* carillon.v1.Isolation.Mode */
-  {155, 11}, /* carillon.v1.NotifyPolicy.Kind */
-  {166, 6}, /* carillon.v1.JobHealth.State */
-  {172, 28}, /* carillon.v1.JobHealth.Reason */
-  {200, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {203, 11}, /* carillon.v1.Operation.Kind */
-  {214, 6}, /* carillon.v1.Operation.State */
-  {220, 10}, /* carillon.v1.Execution.State */
-  {230, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {234, 11}, /* carillon.v1.Execution.Origin */
-  {245, 4}, /* carillon.v1.OmittedHosts.Reason */
-  {249, 27}, /* carillon.v1.Waiting.Reason */
-  {276, 5}, /* carillon.v1.Waiting.Subject */
-  {281, 9}, /* carillon.v1.Attempt.Outcome */
-  {290, 5}, /* carillon.v1.ApprovalState.Decision */
-  {295, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {302, 20}, /* carillon.v1.RequeuePlan.Reason */
-  {322, 4}, /* carillon.v1.LogLine.Stream */
-  {326, 4}, /* carillon.v1.SearchLogsResponse.Limit */
-  {330, 5}, /* carillon.v1.RunPlan.Value.Source */
-  {335, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
-  {341, 7}, /* carillon.v1.Schedule.Overlap */
-  {348, 4}, /* carillon.v1.Schedule.CatchUp */
-  {352, 8}, /* carillon.v1.Interval.Unit */
-  {360, 4}, /* carillon.v1.ForecastResponse.Outlook */
-  {364, 12}, /* carillon.v1.Skip.Reason */
-  {376, 5}, /* carillon.v1.Hold.Scope */
-  {381, 3}, /* carillon.v1.LogChunk.Compression */
-  {384, 3}, /* carillon.v1.CrashReport.Evidence */
-  {387, 6}, /* carillon.v1.Worker.State */
-  {393, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {398, 8}, /* carillon.v1.ClusterMember.Role */
-  {406, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {410, 4}, /* carillon.v1.ClusterMember.Transport */
-  {414, 6}, /* carillon.v1.ClusterMember.Impairment */
-  {420, 6}, /* carillon.v1.CertificateTerm.Use */
-  {426, 11}, /* carillon.v1.Alert.Kind */
-  {437, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {441, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {445, 4}, /* carillon.v1.Consumer.Mode */
-  {449, 3}, /* carillon.v1.Host.State */
-  {452, 6}, /* carillon.v1.Host.AwayReason */
-  {458, 3}, /* carillon.v1.Job.CleanupScope */
-  {461, 4}, /* carillon.v1.FlowStep.When */
-  {465, 3}, /* carillon.v1.FlowStep.RetryScope */
-  {468, 8}, /* carillon.v1.JobRevision.Cause */
-  {476, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {480, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {485, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {489, 3}, /* carillon.v1.Module.State */
-  {492, 7}, /* carillon.v1.Module.Route.SignatureScheme */
-  {499, 3}, /* carillon.v1.NoticeChannel.Format */
-  {502, 7}, /* carillon.v1.JobNotice.State */
+  {17, 119}, /* carillon.v1.Warning.Code */
+  {136, 3}, /* carillon.v1.RetryPolicy.Backoff */
+  {139, 3}, /* carillon.v1.RetryPolicy.OnLost */
+  {142, 7}, /* carillon.v1.Deduplication.Conflict */
+  {149, 4}, /* carillon.v1.Target.Mode */
+  {153, 3}, /* carillon.v1.Isolation.Mode */
+  {156, 11}, /* carillon.v1.NotifyPolicy.Kind */
+  {167, 6}, /* carillon.v1.JobHealth.State */
+  {173, 28}, /* carillon.v1.JobHealth.Reason */
+  {201, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {204, 11}, /* carillon.v1.Operation.Kind */
+  {215, 6}, /* carillon.v1.Operation.State */
+  {221, 10}, /* carillon.v1.Execution.State */
+  {231, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {235, 11}, /* carillon.v1.Execution.Origin */
+  {246, 4}, /* carillon.v1.OmittedHosts.Reason */
+  {250, 27}, /* carillon.v1.Waiting.Reason */
+  {277, 5}, /* carillon.v1.Waiting.Subject */
+  {282, 9}, /* carillon.v1.Attempt.Outcome */
+  {291, 5}, /* carillon.v1.ApprovalState.Decision */
+  {296, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {303, 20}, /* carillon.v1.RequeuePlan.Reason */
+  {323, 4}, /* carillon.v1.LogLine.Stream */
+  {327, 4}, /* carillon.v1.SearchLogsResponse.Limit */
+  {331, 5}, /* carillon.v1.RunPlan.Value.Source */
+  {336, 6}, /* carillon.v1.ExecutionChanges.Change.Kind */
+  {342, 7}, /* carillon.v1.Schedule.Overlap */
+  {349, 4}, /* carillon.v1.Schedule.CatchUp */
+  {353, 8}, /* carillon.v1.Interval.Unit */
+  {361, 4}, /* carillon.v1.ForecastResponse.Outlook */
+  {365, 12}, /* carillon.v1.Skip.Reason */
+  {377, 5}, /* carillon.v1.Hold.Scope */
+  {382, 3}, /* carillon.v1.LogChunk.Compression */
+  {385, 3}, /* carillon.v1.CrashReport.Evidence */
+  {388, 6}, /* carillon.v1.Worker.State */
+  {394, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {399, 8}, /* carillon.v1.ClusterMember.Role */
+  {407, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {411, 4}, /* carillon.v1.ClusterMember.Transport */
+  {415, 6}, /* carillon.v1.ClusterMember.Impairment */
+  {421, 6}, /* carillon.v1.CertificateTerm.Use */
+  {427, 11}, /* carillon.v1.Alert.Kind */
+  {438, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {442, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {446, 4}, /* carillon.v1.Consumer.Mode */
+  {450, 3}, /* carillon.v1.Host.State */
+  {453, 6}, /* carillon.v1.Host.AwayReason */
+  {459, 3}, /* carillon.v1.Job.CleanupScope */
+  {462, 4}, /* carillon.v1.FlowStep.When */
+  {466, 3}, /* carillon.v1.FlowStep.RetryScope */
+  {469, 8}, /* carillon.v1.JobRevision.Cause */
+  {477, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {481, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {486, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {490, 3}, /* carillon.v1.Module.State */
+  {493, 7}, /* carillon.v1.Module.Route.SignatureScheme */
+  {500, 3}, /* carillon.v1.NoticeChannel.Format */
+  {503, 7}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -8669,72 +8673,72 @@ const char *const carillon_field_deprecations[] = {
   [197] = "This field is always empty, because only the caller knows the secret.",
   [233] = "Bindings have no labels. Select them by the name of their principal.",
   [241] = "A binding starts no work. Create it, test it with CheckAccess, and undo it with DeleteBinding.",
-  [485] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
-  [537] = "Use `start_time`, `end_time` and the times in `attempts`.",
-  [540] = "Executions have no versions. Use FollowExecution to receive each change.",
-  [577] = "Masking leaves a marker in the text itself, so no list is needed.",
-  [685] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
-  [699] = "The log of every attempt begins at offset 0.",
-  [713] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
-  [719] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
-  [720] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [721] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
-  [726] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
-  [810] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [819] = "Executions have no versions, and their IDs are never reused. Omit this field.",
-  [885] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
-  [1114] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
-  [1121] = "Use PreviewSchedule, which describes the expression in plain words.",
-  [1123] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
-  [1394] = "Send all requests that have no result again. None is applied twice.",
-  [1397] = "Use the results of log chunks to limit the rate of logs.",
-  [1430] = "Use the member `event` of the listener's payload.",
-  [1652] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
-  [1762] = "A session does not belong to any node.",
-  [1766] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1768] = "Use `create_time` and the `worker.*` events.",
-  [1771] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
-  [1815] = "Queues have no IDs. Use `name`.",
-  [1825] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
-  [1832] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
-  [1998] = "Use `address`, which also serves clients.",
-  [2015] = "Use `log_bytes` for the size of the log.",
-  [2016] = "Use Diagnose, which compares the clocks.",
-  [2018] = "Use the node's metrics.",
+  [486] = "Operations have no labels. Use `kind`, `subject` and `creator`.",
+  [538] = "Use `start_time`, `end_time` and the times in `attempts`.",
+  [541] = "Executions have no versions. Use FollowExecution to receive each change.",
+  [578] = "Masking leaves a marker in the text itself, so no list is needed.",
+  [686] = "The cluster cannot estimate the wait reliably. Use `behind` and `until_time`.",
+  [700] = "The log of every attempt begins at offset 0.",
+  [714] = "Earlier versions of a schedule are not kept. The event `schedule.fired` contains the version number.",
+  [720] = "Use ListSkips, which returns the range with this execution in `made_up_by`.",
+  [721] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [722] = "Every run is slightly late. Compare `fire_time` with `due_time` instead.",
+  [727] = "Use `Timeouts.progress` to stop an attempt that reports no progress.",
+  [811] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [820] = "Executions have no versions, and their IDs are never reused. Omit this field.",
+  [886] = "Set `tail` in the request, so that `next_page_token` leads backwards.",
+  [1115] = "Recording it would cost a write after every run. Call GetExecution with `last_execution` instead.",
+  [1122] = "Use PreviewSchedule, which describes the expression in plain words.",
+  [1124] = "Recording it would cost a write after every run. List the schedule's COMPLETED executions instead.",
+  [1395] = "Send all requests that have no result again. None is applied twice.",
+  [1398] = "Use the results of log chunks to limit the rate of logs.",
+  [1431] = "Use the member `event` of the listener's payload.",
+  [1653] = "Every node forwards the stream to the leader. Reconnect after UNAVAILABLE.",
+  [1763] = "A session does not belong to any node.",
+  [1767] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1769] = "Use `create_time` and the `worker.*` events.",
+  [1772] = "Sessions keep no counts. Filter ListExecutions by `worker` instead.",
+  [1816] = "Queues have no IDs. Use `name`.",
+  [1826] = "Use fairness keys to prevent starvation, or ReprioritizeQueue to raise the priority of waiting executions.",
+  [1833] = "A queue is created automatically when it is first used. Use ListAuditEvents to see who changed it.",
+  [1999] = "Use `address`, which also serves clients.",
+  [2016] = "Use `log_bytes` for the size of the log.",
+  [2017] = "Use Diagnose, which compares the clocks.",
   [2019] = "Use the node's metrics.",
   [2020] = "Use the node's metrics.",
-  [2021] = "Use `log_bytes` for the size of the log.",
-  [2060] = "A cluster has no name. Use its ID in `cluster`.",
-  [2205] = "Use the time of the event `zones.updated`.",
-  [2226] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
-  [3056] = "Use `Job.isolation`.",
-  [3061] = "Use `Job.labels`.",
-  [3069] = "Use `Job.description`.",
-  [3480] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
+  [2021] = "Use the node's metrics.",
+  [2022] = "Use `log_bytes` for the size of the log.",
+  [2061] = "A cluster has no name. Use its ID in `cluster`.",
+  [2206] = "Use the time of the event `zones.updated`.",
+  [2227] = "Use the event `listener.stopped`, which is published for each listener that was not started.",
+  [3057] = "Use `Job.isolation`.",
+  [3062] = "Use `Job.labels`.",
+  [3070] = "Use `Job.description`.",
   [3481] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
-  [3482] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3482] = "The maximum size of a batch is fixed, so that clients can rely on it. Send several batches instead.",
   [3483] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
-  [3497] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
-  [3502] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3484] = "A record can always have up to 64 labels of 256 bytes each. Put larger data in the payload.",
+  [3498] = "This setting would change all jobs at once. Set `timeouts.attempt` on each job instead.",
   [3503] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
-  [3504] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
-  [3506] = "Use `queue_depth`, or set `depth_limit` on a queue.",
-  [3507] = "An event can always start up to 16 listeners. Use consumers if you need more.",
-  [3508] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
-  [3509] = "Use `retention`.",
+  [3504] = "Workers adapt the rate of their logs to the cluster's responses. Use `log_bytes_per_attempt`, or set `logs` on a job.",
+  [3505] = "The maximum size of a bundle is fixed, because every node and worker stores it. Install large files on the hosts instead.",
+  [3507] = "Use `queue_depth`, or set `depth_limit` on a queue.",
+  [3508] = "An event can always start up to 16 listeners. Use consumers if you need more.",
+  [3509] = "This setting would change all jobs at once. Set `retry.lost_limit` on each job instead.",
   [3510] = "Use `retention`.",
-  [3514] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
-  [3537] = NULL,
+  [3511] = "Use `retention`.",
+  [3515] = "Scheduled times would depend on which node is the leader. Call UpdateZones instead.",
+  [3538] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [211] = "Retention runs continuously, and is not an operation.",
-  [212] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
-  [213] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
-  [242] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
-  [383] = "Use NONE. gRPC can compress whole messages with gzip.",
-  [391] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
-  [392] = "A lost session is deleted, and the event `worker.lost` is published.",
-  [403] = "A node that is not a member is not listed.",
-  [509] = NULL,
+  [212] = "Retention runs continuously, and is not an operation.",
+  [213] = "A deletion is not an operation. It continues automatically and cannot be stopped.",
+  [214] = "Starting the runs that a freeze skipped is not an operation. See `FreezeRecord.made_up`.",
+  [243] = "The execution for a replayed event has the origin EVENT, and its payload has the member `replayed`.",
+  [384] = "Use NONE. gRPC can compress whole messages with gzip.",
+  [392] = "The cluster never takes a worker out of service on its own. Use DrainWorker.",
+  [393] = "A lost session is deleted, and the event `worker.lost` is published.",
+  [404] = "A node that is not a member is not listed.",
+  [510] = NULL,
 };

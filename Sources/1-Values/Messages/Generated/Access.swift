@@ -1085,8 +1085,11 @@ public struct Team: WireMessage {
   private var reachBox: Box<Team.Reach>?
   /// Output only. Human-readable warnings about the team or the request.
   public var warnings: [String] = []
+  /// Output only. Whether an approver's role was revoked since `approvers` was last set. The team's
+  /// operators then cannot approve, even if no approver is left.
+  public var lostApprover: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", operators: [String] = [], approvers: [String] = [], viewers: [String] = [], syncers: [String] = [], hosts: [String] = [], queues: [String] = [], pools: [String] = [], listens: [String] = [], emits: [String] = [], secrets: [String] = [], jobs: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", lastSync: Team.Sync? = nil, reach: Team.Reach? = nil, warnings: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", operators: [String] = [], approvers: [String] = [], viewers: [String] = [], syncers: [String] = [], hosts: [String] = [], queues: [String] = [], pools: [String] = [], listens: [String] = [], emits: [String] = [], secrets: [String] = [], jobs: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", lastSync: Team.Sync? = nil, reach: Team.Reach? = nil, warnings: [String] = [], lostApprover: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -1107,6 +1110,7 @@ public struct Team: WireMessage {
     self.labels = labels
     self.creator = creator
     self.warnings = warnings
+    self.lostApprover = lostApprover
     self.lastSyncBox = lastSync.map { Box($0) }
     self.reachBox = reach.map { Box($0) }
   }
@@ -3848,6 +3852,7 @@ extension Team: @unsafe ProtobufCBacked {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    self.lostApprover = unsafe c.pointee.lost_approver != 0
   }
 
   @inline(never)
@@ -3934,6 +3939,7 @@ extension Team: @unsafe ProtobufCBacked {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    unsafe c.pointee.lost_approver = lostApprover ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3960,6 +3966,7 @@ extension Team: @unsafe ProtobufCBacked {
     writer.field("lastSync", lastSync)
     writer.field("reach", reach)
     writer.field("warnings", warnings)
+    writer.field("lostApprover", lostApprover)
     writer.endObject()
   }
 }

@@ -615,8 +615,10 @@ extension Internal {
     /// If true, the caller only wants to know which cluster the receiver belongs to. Any node responds
     /// immediately, and `node` in the response is 0 if the receiver belongs to no cluster.
     public var onlyAsks: Bool = false
+    /// The system clock of a node that is not a member yet, in microseconds since 1970, or 0 if unknown.
+    public var clock: Int64 = 0
 
-    public init(name: String = "", address: String = "", incarnation: UInt64 = 0, clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, clientAddress: String = "", version: String = "", node: UInt64 = 0, promote: Bool = false, machineVersion: UInt64 = 0, protocol: UInt32 = 0, onlyAsks: Bool = false) {
+    public init(name: String = "", address: String = "", incarnation: UInt64 = 0, clusterHigh: UInt64 = 0, clusterLow: UInt64 = 0, clientAddress: String = "", version: String = "", node: UInt64 = 0, promote: Bool = false, machineVersion: UInt64 = 0, protocol: UInt32 = 0, onlyAsks: Bool = false, clock: Int64 = 0) {
       self.name = name
       self.address = address
       self.incarnation = incarnation
@@ -629,6 +631,7 @@ extension Internal {
       self.machineVersion = machineVersion
       self.`protocol` = `protocol`
       self.onlyAsks = onlyAsks
+      self.clock = clock
     }
 
     public init() {}
@@ -2339,6 +2342,7 @@ extension Internal.JoinRequest: @unsafe ProtobufCBacked {
     self.machineVersion = unsafe c.pointee.machine_version
     self.`protocol` = unsafe c.pointee.protocol
     self.onlyAsks = unsafe c.pointee.only_asks != 0
+    self.clock = unsafe c.pointee.clock
   }
 
   @inline(never)
@@ -2364,6 +2368,7 @@ extension Internal.JoinRequest: @unsafe ProtobufCBacked {
     unsafe c.pointee.machine_version = machineVersion
     unsafe c.pointee.protocol = `protocol`
     unsafe c.pointee.only_asks = onlyAsks ? 1 : 0
+    unsafe c.pointee.clock = clock
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2380,6 +2385,7 @@ extension Internal.JoinRequest: @unsafe ProtobufCBacked {
     writer.field("machineVersion", machineVersion)
     writer.field("protocol", `protocol`)
     writer.field("onlyAsks", onlyAsks)
+    writer.field("clock", clock)
     writer.endObject()
   }
 }

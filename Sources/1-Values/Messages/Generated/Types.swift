@@ -173,6 +173,8 @@ public struct Warning: WireMessage {
     case scheduleValuesDiffer
     /// Like LATER_SUCCESS, but the later run had other values, hosts or dates.
     case otherSuccess
+    /// The run that is repeated has lost an attempt, which may have done its work. The subject is that run.
+    case outcomeUnknown
     /// A value that this build does not know. It is preserved when encoding.
     case unrecognized(Int32)
 
@@ -241,6 +243,7 @@ public struct Warning: WireMessage {
       case 115: self = .laterSuccess
       case 116: self = .scheduleValuesDiffer
       case 117: self = .otherSuccess
+      case 118: self = .outcomeUnknown
       default: self = .unrecognized(rawValue)
       }
     }
@@ -310,6 +313,7 @@ public struct Warning: WireMessage {
       case .laterSuccess: 115
       case .scheduleValuesDiffer: 116
       case .otherSuccess: 117
+      case .outcomeUnknown: 118
       case .unrecognized(let value): value
       }
     }
@@ -379,11 +383,12 @@ public struct Warning: WireMessage {
       case .laterSuccess: "LATER_SUCCESS"
       case .scheduleValuesDiffer: "SCHEDULE_VALUES_DIFFER"
       case .otherSuccess: "OTHER_SUCCESS"
+      case .outcomeUnknown: "OUTCOME_UNKNOWN"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess]
+    public static let allCases: [Self] = [.unspecified, .fieldWithoutEffect, .windowsLineEndings, .unknownZone, .secretUnavailable, .handlerNotInBundle, .handlerInvalid, .handlerNotCalled, .handlerNotChecked, .noMailDomain, .notificationsBlocked, .noWorker, .moduleDisabled, .jobDeleted, .moduleOutOfSync, .enabledByOmission, .scheduleDeletedByOmission, .placementChanged, .ownerChanged, .moreWarnings, .schedulesNotRestored, .clockJumped, .clusterTimeAhead, .workerFailed, .memberNotReporting, .memberSilent, .memberUnreachable, .clusterHeld, .upgradeIncomplete, .stateDisputed, .certificateValidity, .certificateFiles, .plaintextAllowed, .secretKeyUnavailable, .nodeWorkerFailed, .adminTokenExpiring, .heartbeatFailing, .workerIdle, .workersSilent, .workersOnAbsentHosts, .workersDraining, .idempotencyKeysHigh, .stepJobMissing, .overloaded, .noProgress, .memberImpaired, .slowSyncs, .undoneBySync, .riskyDefault, .editionRemoved, .hostsOmitted, .hostsDiffer, .rebootNotExpected, .teamSyncFailed, .stopUndone, .memberMoved, .workOrphaned, .runInProgress, .runOverlaps, .failureOpen, .laterSuccess, .scheduleValuesDiffer, .otherSuccess, .outcomeUnknown]
   }
 
   /// The kind of warning.

@@ -2751,6 +2751,7 @@ extension Comments {
     carillon.v1.Team.labels Labels for finding the team in lists.
     carillon.v1.Team.last_sync Output only. The last sync of the team's job files.
     carillon.v1.Team.listens Patterns of the events outside the team that its jobs may listen to.
+    carillon.v1.Team.lost_approver Output only. Whether an approver's role was revoked since `approvers` was last set. The team's operators then cannot approve, even if no approver is left.
     carillon.v1.Team.name The name of the team: at most 32 lower-case letters, digits, dashes and underscores. Required.
     carillon.v1.Team.operators The principals that have the operator role for the team. If the cluster has only one issuer, `group:NAME` means that issuer's group.
     carillon.v1.Team.pools The pools outside the team that its jobs may claim.

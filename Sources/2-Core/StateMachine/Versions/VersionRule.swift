@@ -444,6 +444,14 @@ public struct VersionRule: Sendable {
   public static let missesNameSchedule = VersionRule(since: .v12)
   /// A job warns about a schedule that passes a value which is not one of its parameters.
   public static let strayScheduleValues = VersionRule(since: .v12)
+  /// A run makes up for the runs that were skipped before it could start, and an outage remains the cause
+  /// of the runs that it has made a job miss.
+  public static let lateRunsEndMisses = VersionRule(since: .v12)
+  /// A scheduled run's dead letter is replaced only by those of its own schedule, and never if each date
+  /// has work of its own.
+  public static let deadLettersPerSchedule = VersionRule(since: .v12)
+  /// A fleet run does not wait for a forgotten host, nor for any at the cost of its next run.
+  public static let shortHostWaits = VersionRule(since: .v12)
 }
 
 extension UInt32 {

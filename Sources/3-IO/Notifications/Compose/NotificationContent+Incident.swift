@@ -34,6 +34,7 @@ extension NotificationContent {
       case "consumers": "lagging consumer \(subject)"
       case "dead-letters": "dead letters of consumer \(subject)"
       case "hooks": "rejected calls of hook \(subject)"
+      case "skipped": "runs that freeze \(subject) has skipped"
       case "tokens": "expiring token \(subject)"
       case "authors": "locked-out author \(subject)"
       case "member": "problem with node \(subject)"

@@ -31,6 +31,7 @@ extension NotificationContent {
     let host = PlainText.line(changes.lastSuccessHost, maxBytes: Self.maxNameBytes)
     var earlier = self
     earlier.time = changes.lastSuccessTime ?? time
+    if let offset = zone?.earlierOffset { earlier.zone?.offset = offset }
     return (changes.lastSuccessTime == nil ? "" : "\(earlier.shownTime), ")
       + "execution \(changes.lastSuccess)\(host.isEmpty ? "" : " on \(host)")"
   }

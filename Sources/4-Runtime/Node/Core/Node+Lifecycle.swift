@@ -107,7 +107,9 @@ extension Node {
     peers.pulses.logHangs(to: logger)
     step(.timer)
     notifyListeners()
-    checkMembership()
+    // The replica has not reported its members yet.
+    checkMembership(
+      among: (restored.configurations.last ?? restored.baseConfiguration).configuration)
     watchMembership()
   }
 

@@ -15,7 +15,7 @@ public import Units
 final class JoinAttempt {
   private let connections: [ClientConnection]
   private let turn: Turn
-  private let request: Bytes
+  private var request: Internal.JoinRequest
   private let logger: Logger
   private let completion: (Internal.JoinResponse) -> Void
   private var next = 0
@@ -35,7 +35,7 @@ final class JoinAttempt {
     isInPlaintext = if case .plaintext = security { true } else { false }
     connections = addresses.map { ClientConnection(turn: turn, address: $0, options: options) }
     self.turn = turn
-    self.request = request.encoded()
+    self.request = request
     self.logger = logger
     self.completion = completion
   }
@@ -51,8 +51,9 @@ final class JoinAttempt {
     guard !isOver else { return }
     let connection = connections[next % connections.count]
     connection.connect()
+    request.clock = Clock.now.microseconds
     connection.unary(
-      Methods.PeerService.join.path, request, deadline: turn.now + .seconds(5)
+      Methods.PeerService.join.path, request.encoded(), deadline: turn.now + .seconds(5)
     ) { [weak self] reply in
       self?.receive(reply, from: connection)
     }
@@ -190,6 +191,13 @@ extension Node {
     }
     // An existing member is checking whether it still belongs to the cluster.
     guard request.node == 0 else { return answerMember(NodeID(request.node), request, call) }
+    // New voters with fast clocks could form a majority, and start every scheduled run early.
+    let lead = Instant(microseconds: max(0, request.clock)) - Clock.now
+    guard lead <= .seconds(30) else {
+      let why =
+        "the joining node's clock is more than 30s ahead of the leader's: correct the wrong clock"
+      return refuse(request, call, Failure(.failedPrecondition, .fieldInvalid, why))
+    }
     let completion: NodeCompletion = { [unowned self] answer in
       if case .failure(let failure) = answer.result { return refuse(request, call, failure) }
       call.finish(answer)

@@ -21,7 +21,7 @@ extension Node {
 
   /// Asks each address once. This node keeps running if another node does not respond or has no
   /// leader.
-  func checkMembership() {
+  func checkMembership(among members: Configuration) {
     let request = Internal.JoinRequest(
       name: options.name, address: address.description, incarnation: incarnation.rawValue,
       clusterHigh: cluster.high, clusterLow: cluster.low, version: options.version,
@@ -29,7 +29,7 @@ extension Node {
       protocol: options.versions.protocolVersion
     ).encoded()
     var others = options.join
-    for member in configuration.configuration.members {
+    for member in members.members {
       if let address = Address(member.address), !others.contains(address) { others.append(address) }
     }
     membership.foreignClusters = [:]
@@ -68,12 +68,21 @@ extension Node {
     // A foreign node at a member's address is no reason to stop while the remaining members can
     // form a majority. Otherwise, a founding node that lost its disk and founded a new cluster
     // would take the whole old cluster down. This node stops if no majority is left, or if the
-    // other cluster was restored or recovered from this one. It also stops if the address does not
+    // other cluster was restored from this one. It also stops if the address does not
     // belong to a member, because `--join` then names another cluster.
     let isMembers = configuration.configuration.members.contains { Address($0.address) == other }
     let last = replicaBox?.summary.last.rawValue ?? 0
     let index = entry("index").flatMap(UInt64.init) ?? 0
     let continuesOwnCluster = index >= Node.continuedIndex && index > last
+    // `recover` keeps the second half of the ID. A majority of old nodes would run every job again.
+    if continuesOwnCluster, theirs.hasSuffix(RecordID(cluster.low).text) {
+      let why = """
+        the data directory \(options.dataDirectory) belongs to cluster \(cluster), but the node at \(other) \
+        belongs to cluster \(theirs), which 'clusterctl recover' has made its successor: move the directory \
+        aside, and start this node with --join \(other)
+        """
+      return finish(NodeEnd(.data, why))
+    }
     guard options.join.contains(other), !isMembers || !canFormMajority || continuesOwnCluster else {
       if logged.otherCluster != theirs {
         logged.otherCluster = theirs
@@ -117,7 +126,7 @@ extension Node {
     turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
       guard let self, end == nil, !isStopping else { return }
       if leaderID == nil, turn.now >= leadership.since + Node.leaderlessTimeout {
-        checkMembership()
+        checkMembership(among: configuration.configuration)
         findMovedMembers()
       }
       watchMembership()

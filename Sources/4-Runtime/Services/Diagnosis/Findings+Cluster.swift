@@ -91,11 +91,15 @@ extension Findings {
         verdict: member.report == nil ? .bad : .warning, text: move.problem, remedy: move.remedy)
     }
     guard member.report != nil else {
+      let replacement =
+        facts.leader == nil
+        ? "see the quorum check"
+        : "run 'clusterctl member replace \(member.name) NEW_NAME --address ADDRESS'"
       return .bad(
         "\(facts.name) gets no response from this node at \(member.address): \(member.failure)",
         """
         start the node, or restart it if it is hung, and check the network; if it is \
-        permanently lost, run 'clusterctl member replace \(member.name) NEW_NAME --address ADDRESS'
+        permanently lost, \(replacement)
         """)
     }
     guard member.isSilent else { return .good("responding at \(member.address)") }

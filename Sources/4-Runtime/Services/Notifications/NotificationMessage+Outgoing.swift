@@ -25,6 +25,9 @@ extension NotificationMessage {
       if let name = job?.zone, !["", "UTC"].contains(name), let zone = try? zones?.zone(named: name)
       {
         content.zone = .init(name: name, offset: zone.segment(at: content.time).offset)
+        content.zone?.earlierOffset = stored.changes?.lastSuccessTime.map {
+          zone.segment(at: $0).offset
+        }
       }
       content.console = console
       if !console.isEmpty { content.link = console + notification.consolePath }
@@ -254,7 +257,7 @@ extension JobNotice {
       return "a scheduled run was skipped because its queue is full"
     case (.didNotStart, _): return "the run was still waiting after \(duration)"
     case (.approvalWanted, _):
-      return "to approve it, run: clusterctl execution approve \(execution)"
+      return "to review and approve it, run: clusterctl execution approvals --job \(job)"
     case (.noSuccess, _):
       let last = lastSuccessTime.map { "since \($0.sentenceText)" } ?? "yet"
       return "no successful run \(last), but one is expected every \(duration)"

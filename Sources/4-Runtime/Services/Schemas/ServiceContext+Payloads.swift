@@ -111,6 +111,13 @@ extension ServiceContext {
   /// Larger payloads are checked on another thread.
   private static let largePayloadsSize = 16 << 10
 
+  func followingRenames(_ report: Complete) -> Complete {
+    guard !report.enqueues.isEmpty else { return report }
+    var current = report
+    current.enqueues = node.readMachine { $0.followingRenames(report.enqueues) } ?? report.enqueues
+    return current
+  }
+
   /// Returns nil if none of the payloads has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
     if case .listed(let jobs, _) = payloads.ofJobs, jobs.isEmpty, !node.hasEventTypes { return nil }

@@ -34,6 +34,7 @@ struct DefinitionWarnings {
     let traps = job.knownEdition == .none ? hostTraps(of: job) + traps(of: job) : []
     return idle + idleStepKeys(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
       + Self.reboots(of: job).compactMap { $0.warning(.rebootNotExpected) }
+      + unusableOutputs(of: job).compactMap { $0.warning(.fieldWithoutEffect) }
       + traps.compactMap { $0.warning(.riskyDefault) }
   }
 
@@ -197,21 +198,7 @@ struct DefinitionWarnings {
     }
     let written = Dictionary(steps.map { ($0.name, outputs(of: $0)) }) { $1 }
     let writers = steps.filter { written[$0.name]?.isEmpty == false }
-    var rivals: [String: Set<String>] = [:]
-    for (index, one) in writers.enumerated() where flow.strictOutputs == nil {
-      // Two steps with conditions are usually alternatives.
-      for other in writers[..<index] where one.condition.isEmpty || other.condition.isEmpty {
-        let shared = written[one.name, default: []].intersection(written[other.name] ?? [])
-        guard !shared.isEmpty, !precedes(one, other), !precedes(other, one),
-          ordinary.contains(where: { precedes(one, $0) && precedes(other, $0) })
-        else { continue }
-        for name in shared { rivals[name, default: []].formUnion([one.name, other.name]) }
-      }
-    }
-    for source in steps.flatMap(\.inputs).map(\.value) where source.hasPrefix("outputs.") {
-      rivals[String(source.split(separator: ".").last ?? "")] = nil
-    }
-    let ambiguous = rivals.min { $0.key < $1.key }
+    let ambiguous = flow.strictOutputs == nil ? ambiguousOutput(of: flow) : nil
     let parameters =
       writers.isEmpty || flow.inheritValues != nil ? [] : flow.parameters?.names ?? []
     let hidden = writers.filter { step in
@@ -265,9 +252,9 @@ struct DefinitionWarnings {
         or to none or all
         """),
       Finding(
-        "strictOutputs", steps.filter { ambiguous?.value.contains($0.name) == true },
+        "strictOutputs", ambiguous?.writers ?? [],
         """
-        each writes the output '\(ambiguous?.key.prefix(bytes: 80) ?? "")', and their order in the \
+        each writes the output '\(ambiguous?.name ?? "")', and their order in the \
         file decides which value later steps get: set strictOutputs: true on the job to fail instead
         """),
       Finding(
@@ -305,6 +292,66 @@ struct DefinitionWarnings {
         "the command continues after a failed line: set stopOnError: true on the job, or use 'set -e'"
       ),
     ]
+  }
+
+  // MARK: Outputs
+
+  /// Finds the lists that would be empty, and the outputs that would fail a later step.
+  private mutating func unusableOutputs(of flow: Job) -> [Finding] {
+    var findings: [Finding] = []
+    for step in flow.steps {
+      // Any other step fails if it has not written the list.
+      guard let (name, output) = step.listOutput,
+        let writer = flow.steps.first(where: { $0.name == name }),
+        !writer.forEach.isEmpty || job(of: writer)?.target?.isSpread == true,
+        case let written = outputs(of: writer), let example = written.min(),
+        !written.contains(output)
+      else { continue }
+      let text = """
+        the list is empty unless step '\(name)' writes the output '\(output.prefix(bytes: 80))', but its \
+        command writes '\(example.prefix(bytes: 80))': check the name
+        """
+      findings.append(Finding("forEach", [step], text))
+    }
+    guard flow.withEditionDefaults.strictOutputs == true,
+      let (name, writers) = ambiguousOutput(of: flow),
+      writers.contains(where: { !$0.runsJob || $0.jobName != writers[0].jobName })
+    else { return findings }
+    let text = """
+      each writes the output '\(name)', so the step after them fails if the values differ: use two \
+      names, or choose one in that step's inputs, as in outputs.\(writers[0].name).\(name)
+      """
+    return findings + [Finding("strictOutputs", writers, text)]
+  }
+
+  /// Returns an output that unordered steps write, and that a later step would get from both.
+  private mutating func ambiguousOutput(of flow: Job) -> (name: String, writers: [FlowStep])? {
+    let steps = flow.steps.withImpliedNeeds
+    let written = Dictionary(steps.map { ($0.name, outputs(of: $0)) }) { $1 }
+    let writers = steps.filter { written[$0.name]?.isEmpty == false }
+    guard writers.count > 1 else { return nil }
+    let earlier = Self.predecessors(steps)
+    func precedes(_ first: FlowStep, _ second: FlowStep) -> Bool {
+      earlier[second.name]?.contains(first.name) == true
+    }
+    var rivals: [String: Set<String>] = [:]
+    for (index, one) in writers.enumerated() {
+      // Two steps with conditions are usually alternatives.
+      for other in writers[..<index] where one.condition.isEmpty || other.condition.isEmpty {
+        let shared = written[one.name, default: []].intersection(written[other.name] ?? [])
+        guard !shared.isEmpty, !precedes(one, other), !precedes(other, one),
+          steps.contains(where: { !$0.isCleanup && precedes(one, $0) && precedes(other, $0) })
+        else { continue }
+        for name in shared { rivals[name, default: []].formUnion([one.name, other.name]) }
+      }
+    }
+    // A step that reads an output by its writer's name has dealt with the conflict.
+    let references = steps.flatMap { $0.inputs.map(\.value) + [$0.condition, $0.forEach] }
+      .flatMap { $0.matches(of: /outputs[.\/][\w-]+[.\/](\w+)/) }
+    for reference in references { rivals[String(reference.1)] = nil }
+    return rivals.min { $0.key < $1.key }.map { name, writers in
+      (name.prefix(bytes: 80), steps.filter { writers.contains($0.name) })
+    }
   }
 
   /// Maps each step to the steps that it depends on, directly or not.

@@ -22,11 +22,12 @@ extension ApprovalRefusal {
     case .notListed:
       """
       '\(principal)' is not among the approvers that the job names (approval.approvers): one of them \
-      must approve it
+      must approve it; a group counts only if it has a role, such as approver
       """
     case .notTeamApprover:
       """
-      the job's team has approvers, and '\(principal)' is not among them: one of them must approve it
+      the job's team requires an approver, and '\(principal)' is not one: an approver or an admin must \
+      approve it
       """
     case .anonymous:
       """

@@ -33,6 +33,8 @@ extension TeamRefusal {
       "team '\(subject)' needs access control: delete all teams before you turn it off"
     case .hasJobs:
       "the team still has job '\(subject)': delete its jobs and their manifests first"
+    case .hasSecrets:
+      "the team still has secret '\(subject)': delete it, or limit it to other modules, first"
     case .noSyncer:
       """
       team '\(subject)' has no syncer, so its files cannot be synced: an admin can add one with \

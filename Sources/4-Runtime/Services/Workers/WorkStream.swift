@@ -144,7 +144,8 @@ final class WorkStream {
         if node.mayLeave(session) { send(.drain(WorkResponse.Drain())) }
       }
     case .capabilities(let capabilities): set(capabilities, of: session)
-    case .complete(let complete):
+    case .complete(let given):
+      let complete = context.followingRenames(given)
       try Checks.complete(complete, at: "complete")
       submit(
         .complete, CompleteExecutionRequest(complete: complete).encoded(), request.sequence,

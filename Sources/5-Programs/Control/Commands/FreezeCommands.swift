@@ -63,6 +63,8 @@ struct FreezeCommand: ClusterCommand {
       return dryRun
         ? ["would freeze \(what)"]
         : ["froze \(what)", "to end the freeze: clusterctl unfreeze \(freeze.id)"]
+          + (freeze.scope == .queues
+            ? [] : ["scheduled runs are skipped, unless you add --run-missed then"])
     }
   }
 }

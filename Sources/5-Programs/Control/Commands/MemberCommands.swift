@@ -201,7 +201,13 @@ struct MemberReplace: ClusterCommand {
     let answer: ReplaceMemberResponse = try await cluster.change(
       Methods.ClusterService.replaceMember, request)
     let displayName = leaving.map(MemberText.displayName) ?? old
-    if change.dryRun { return Terminal.print("\(new) would replace \(displayName)") }
+    if change.dryRun {
+      Terminal.print("\(new) would replace \(displayName)")
+      if leaving?.uptime != nil {
+        try? await RestartPlan(request.member, on: cluster).printInterruptions()
+      }
+      return
+    }
     if change.noWait && answer.step != .done {
       return Printer(format: cluster.output).object(answer, name: new) {
         ["\(new) will replace \(displayName) as soon as it has joined and caught up"]
@@ -339,12 +345,7 @@ struct MemberRemove: ClusterCommand {
     guard !dryRun else {
       Terminal.print("member \(member) would be removed")
       guard let plan else { return Terminal.warn(["cannot read the work of the node's worker"]) }
-      for flow in plan.ownHost?.work.filter({ !$0.obstacle.isEmpty }) ?? [] {
-        Terminal.print("this still needs the host: \(HostText.line(flow, now: TimeText.now()))")
-      }
-      guard !plan.running.isEmpty else { return }
-      Terminal.print("this would interrupt the executions \(JobFolder.list(plan.running))")
-      return Terminal.print("to let them finish, run 'clusterctl member drain \(plan.node.name)'")
+      return plan.printInterruptions()
     }
     let left = try await statusWithoutMember(on: cluster)
     Terminal.print("member \(member) removed" + (left.map { "   \(MemberText.voters($0))" } ?? ""))

@@ -207,6 +207,16 @@ extension RestartPlan {
     host = try await cluster.read(Methods.HostService.getHost, GetHostRequest(host: label)) as Host
   }
 
+  /// Prints what the node's departure would interrupt.
+  func printInterruptions() {
+    for flow in ownHost?.work.filter({ !$0.obstacle.isEmpty }) ?? [] {
+      Terminal.print("this still needs the host: \(HostText.line(flow, now: TimeText.now()))")
+    }
+    guard !running.isEmpty else { return }
+    Terminal.print("this would interrupt the executions \(JobFolder.list(running))")
+    Terminal.print("to let them finish, run 'clusterctl member drain \(node.name)'")
+  }
+
   static func send(_ writes: [Write], to cluster: Cluster) async throws {
     for (method, request) in writes { let _: Empty = try await cluster.write(method, request) }
   }

@@ -45,7 +45,9 @@ imagePullSecrets:
 {{- define "carillon.containerFields" -}}
 {{- $root := first . }}
 {{- $image := $root.Values.image }}
-{{- $tag := $image.tag | default $root.Chart.AppVersion | replace "+" "_" -}}
+{{- /* `--set image.tag=2` gives an integer, and a file of values gives a float. */}}
+{{- $given := ternary $image.tag (int64 $image.tag | toString) (kindIs "string" $image.tag) }}
+{{- $tag := $given | default $root.Chart.AppVersion | replace "+" "_" -}}
 image: {{ print $image.repository (ternary (print ":" $tag) (print "@" $image.digest) (not $image.digest)) | quote }}
 {{- with $image.pullPolicy }}
 imagePullPolicy: {{ . }}

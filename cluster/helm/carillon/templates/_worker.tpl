@@ -6,14 +6,7 @@
 {{- $name := print (include "carillon.fullname" $root) "-" $component }}
 {{- $startsPods := eq $component "pod-worker" }}
 {{- /* A mounted ConfigMap changes a minute late, so new templates get new workers. */}}
-{{- $annotations := ternary (dict "checksum/templates" (toJson $section.templates | sha256sum)) dict $startsPods }}
-{{- /* Jobs inherit only the variables that are named to the worker. */}}
-{{- $passed := ternary (list "KUBECONFIG") list $startsPods }}
-{{- range $section.extraEnv }}
-{{- if and (regexMatch "^[A-Za-z0-9_]+$" .name) (not (hasPrefix "CARILLON_" .name)) }}
-{{- $passed = append $passed .name }}
-{{- end }}
-{{- end -}}
+{{- $annotations := ternary (dict "checksum/templates" (toJson $section.templates | sha256sum)) dict $startsPods -}}
 apiVersion: apps/v1
 kind: Deployment
 {{ include "carillon.metadata" (list $root (print "-" $component)) }}
@@ -50,9 +43,6 @@ spec:
             - --label=ephemeral=true
             {{- if $startsPods }}
             - --label=only-via=kubernetes
-            {{- end }}
-            {{- with $passed }}
-            - --worker-environment={{ join "," . }}
             {{- end }}
             {{- range $key, $value := $section.labels }}
             - {{ include "carillon.literal" (printf "--label=%s=%s" $key $value) }}

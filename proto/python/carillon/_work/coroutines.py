@@ -59,7 +59,8 @@ class Coroutines:
 
             def cancel_here() -> None:
                 nonlocal was_cancelled
-                was_cancelled = task.cancel()
+                if not work.has_ended:
+                    was_cancelled = task.cancel()
 
             def cancel() -> None:
                 with contextlib.suppress(RuntimeError):  # The loop is closed.

@@ -116,6 +116,7 @@ class Warning(_Message):
     LATER_SUCCESS: _b.int
     SCHEDULE_VALUES_DIFFER: _b.int
     OTHER_SUCCESS: _b.int
+    OUTCOME_UNKNOWN: _b.int
     code: _b.int
     subjects: _containers.RepeatedScalarFieldContainer[_b.str]
     message: _b.str
@@ -1057,6 +1058,7 @@ class Team(_Message):
     last_sync: _api.Team.Sync
     reach: _api.Team.Reach
     warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    lost_approver: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -1080,6 +1082,7 @@ class Team(_Message):
         last_sync: _api.Team.Sync | _b.dict[_b.str, _t.Any] | None = ...,
         reach: _api.Team.Reach | _b.dict[_b.str, _t.Any] | None = ...,
         warnings: _t.Iterable[_b.str] | None = ...,
+        lost_approver: _b.bool | None = ...,
     ) -> None: ...
 class CreateTeamRequest(_Message):
     team: _api.Team

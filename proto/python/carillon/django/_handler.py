@@ -159,9 +159,13 @@ def _shares_loop(task: Task[..., Any]) -> bool:
 
 async def _with_connections(awaitable: Awaitable[Any]) -> Any:
     async with own_connections(None):
-        value = await awaitable
-        await coroutines.finish_work()
-        return value
+        try:
+            value = await awaitable
+            await coroutines.finish_work()
+            return value
+        finally:
+            if work := _unawaited.current.get():
+                work.has_ended = True
 
 
 async def _cancellable(awaitable: Awaitable[Any], context: Context) -> Any:
@@ -222,8 +226,11 @@ def _describe(error: BaseException, context: Context) -> str:
     cls, frames = type(error), error.__traceback__
     while frames and frames.tb_frame.f_code.co_filename == __file__:
         frames = frames.tb_next
+
     # Masking comes first, because it would not recognize a part of a secret.
-    mask = context.mask
+    def mask(text: str) -> str:
+        return context.mask(text.encode(errors="replace").decode())
+
     try:
         message = " ".join(mask(str(error)).split())
     except Exception:  # The exception's own methods are the task's code too.

@@ -1,4 +1,4 @@
-import Messages
+package import Messages
 import Units
 
 /// Renames a job. Everything that refers to the job either follows, or prevents the rename
@@ -126,6 +126,23 @@ extension StateMachine {
     failure.message = "job '\(name)' not found: it was renamed to '\(new)'"
     failure.metadata.append(Failure.Entry("renamed_to", new))
     throw failure
+  }
+
+  /// Returns the requests with the new names of renamed jobs. A handler that still uses an old name for a
+  /// follow-up learns that only after it has done its work.
+  package func followingRenames(_ requests: [EnqueueRequest]) -> [EnqueueRequest] {
+    guard !jobs.directory.renamed.latest.isEmpty else { return requests }
+    return requests.map { old in
+      var request = old
+      if jobs.slot(nameOrID: old.job) == nil,
+        let slot = jobs.directory.renamed.jobs(formerlyNamed: old.job).compactMap(jobs.slot(of:))
+          .last
+      {
+        request.job = jobs[job: slot].name
+      }
+      request.children = followingRenames(old.children)
+      return request
+    }
   }
 
   private func flowJobs(running name: String) -> [Int32] {

@@ -41,7 +41,7 @@ struct AccessChange {
   mutating func remove(_ binding: BindingRecord) {
     table.remove(binding)
     write(.binding, binding.id, nil)
-    noteChange(ofTeam: binding.grant.team)
+    noteChange(ofTeam: binding.grant.team, losesApprover: binding.grant.role == .approver)
   }
 
   mutating func set(_ team: Team?, named name: String) {
@@ -58,9 +58,10 @@ struct AccessChange {
   }
 
   /// Members and hosts are fields of a team, so an update that expects an earlier version must fail.
-  private mutating func noteChange(ofTeam name: String) {
+  private mutating func noteChange(ofTeam name: String, losesApprover: Bool = false) {
     guard var team = table.teams.all[name] else { return }
     team.version += 1
+    if losesApprover { team.lostApprover = true }
     set(team, named: name)
   }
 

@@ -96,7 +96,8 @@ extension StateMachine {
   private func summaryOfMisses(_ listed: [Int32], since start: Instant) -> String {
     let reasons: [SkipReason: String] = [
       .missed: "the cluster was unavailable", .queueFull: "the queue was full",
-      .overlap: "an earlier run had not finished", .bufferFull: "an earlier run had not finished",
+      .overlap: "an earlier run was still waiting or running", .frozen: "of a freeze",
+      .bufferFull: "an earlier run had not finished",
     ]
     let lines = listed.prefix(Self.maxSummarizedJobs).flatMap(scheduleIndexes(of:)).compactMap {
       index in
@@ -105,8 +106,10 @@ extension StateMachine {
           return nil
         }
         let job = jobs.directory.target(of: schedules[index].job).name
+        let late =
+          skips.newest.madeUpBy == .none ? "" : "; the job has since run late in their place"
         return
-          "\(job): \(skips.newest.count) up to \(skips.newest.last.sentenceText), because \(why)"
+          "\(job): \(skips.newest.count) up to \(skips.newest.last.sentenceText), because \(why)\(late)"
       }
     }
     return Self.section("Most recently missed runs", lines)

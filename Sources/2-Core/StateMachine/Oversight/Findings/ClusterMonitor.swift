@@ -107,7 +107,7 @@ extension ClusterFinding {
   /// How long the problem must last to be reported, so that restarts and noise are not.
   fileprivate var minDuration: TimeSpan {
     switch check {
-    case "tokens", "dead-letters", "hooks": .zero
+    case "tokens", "dead-letters", "hooks", "skipped": .zero
     case "disk" where isSevere: .zero
     // Certificate files are briefly inconsistent while they are being replaced.
     case "certificate": .seconds(10)
@@ -128,7 +128,7 @@ extension ClusterFinding {
   fileprivate func depends(onAnyOf members: Set<String>) -> Bool {
     switch check {
     case "version", "hooks": !members.isEmpty
-    case "hosts", "notices", "consumers", "dead-letters": false
+    case "hosts", "notices", "consumers", "dead-letters", "skipped": false
     default: members.contains(subject)
     }
   }

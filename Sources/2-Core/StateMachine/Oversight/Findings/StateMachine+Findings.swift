@@ -70,6 +70,11 @@ extension StateMachine {
     for author in report.authors {
       add("authors", author.name, report.alert(about: author), since: author.since)
     }
+    for freeze in freezes.all where freeze.ended == freeze.until && !freeze.makesUp {
+      if let alert = alert(aboutRunsSkippedBy: freeze, at: now) {
+        add("skipped", freeze.id.text, alert)
+      }
+    }
     if let alert = report.buckets.first { add("bucket", "", alert) }
     let failing = failingRecipients(since: now - .minutes(5))
     let isSevere = notificationState.operators.allSatisfy(failing.contains)
@@ -96,5 +101,27 @@ extension StateMachine {
       add("schedules", "", alert, isSevere: true)
     }
     return found
+  }
+
+  /// Nobody is offered the missed runs of a freeze that ends by itself. That matters for the jobs that
+  /// will not run again within a day.
+  private func alert(aboutRunsSkippedBy freeze: FreezeState, at now: Instant) -> Alert? {
+    guard freeze.leftOut > 0, now - freeze.end < AlertTiming.week else { return nil }
+    let owed = schedules.schedules.filter { schedule in
+      guard let skipped = schedule.leftOut.first(where: { $0.freeze == freeze.id })?.last else {
+        return false
+      }
+      return schedule.isActive && schedule.catchUp != .none && schedule.decided == skipped
+        && schedule.next ?? .epoch > skipped + .hours(25)
+    }
+    guard !owed.isEmpty else { return nil }
+    let names = owed.prefix(5).map { jobs.directory.target(of: $0.job).name }.joined(
+      separator: ", ")
+    let more = owed.count > 5 ? " and \(owed.count - 5) more" : ""
+    return Alert(
+      message: "The freeze has ended, and these jobs will not run again soon: \(names)\(more).",
+      nextStep:
+        "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed', or "
+        + "acknowledge this incident.")
   }
 }

@@ -69,6 +69,8 @@ extension JobHealth {
         succeeds. See its runs with 'clusterctl execution list --job \(job)'.
         """
       case .requeue where detail == "EXPIRED": "Make sure that the job has a worker, and \(again)"
+      case .requeue where detail == "ATTEMPT_LOST":
+        "The lost attempt may have done its work. If it has not, \(again)"
       // A run without a host never had an attempt: it is a parent whose members could not run.
       case .requeue where host.isEmpty:
         "Fix the cause, and \(again) See the details with 'clusterctl execution get \(execution)'."
@@ -345,7 +347,7 @@ extension JobHealth {
         "See why the queue is full with 'clusterctl queue list'. " + start
       )
     case "REPLACED": return ("\(runs) replaced by a newer run before finishing", next)
-    case "WAITING": return ("\(runs) delayed by an earlier run", next)
+    case "WAITING": return ("\(runs) held up by an earlier run", next)
     default: return ("\(runs) skipped because an earlier run had not finished", next)
     }
   }

@@ -39,6 +39,14 @@ extension StateMachine {
     }
     let isDropped = cause == .queueFull || cause == .missed && !isMadeUp
     let gap = other.map { time - blockingSince($0) } ?? .zero
+    var cause = cause
+    if cause == .overlap, version.follows(.lateRunsEndMisses) {
+      if before.cause == .missed, before.recentCount == 0, before.count > count {
+        cause = .missed
+      } else if schedules[position].overlap == .skip, other.map(hasStarted) == false {
+        cause = .waiting
+      }
+    }
     watch.misses[index].add(count, cause, isSerious: isDropped || gap > MissedRuns.maxGap)
     // An operator has cancelled a hung run and believes that the job is fixed, but the next run
     // hangs too, so the alert must be sent again.
@@ -127,6 +135,11 @@ extension StateMachine {
       guard misses.schedule == ended.schedule else {
         // A manual run does not help a schedule whose own run is still hanging.
         return occupant(of: index) == nil ? nil : misses
+      }
+      if misses.cause == .waiting, schedules[index].overlap == .skip,
+        version.follows(.lateRunsEndMisses)
+      {
+        return nil
       }
       var misses = misses
       (misses.count, misses.isOverdue) = (misses.recentCount, misses.isRecentlyOverdue)

@@ -53,6 +53,9 @@ public struct SealNotificationsCommand: Hashable, Sendable {
   /// The serial number of the only notification to seal, or 0 for a digest.
   var single: UInt64 = 0
   public var jobs: [JobDetail] = []
+  /// The newest notification for which the leader has gathered details, or 0 for any. From machine
+  /// version 12 on.
+  var lastPlanned: UInt64 = 0
 
   init(recipient: String) { self.recipient = recipient }
 
@@ -68,7 +71,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
       record.text(detail.waitReason)
       record.blob(detail.log)
     }
-    let hasJobSteps = jobs.contains { !$0.nextStep.isEmpty }
+    let hasJobSteps = lastPlanned != 0 || jobs.contains { !$0.nextStep.isEmpty }
     let hasNextSteps = hasJobSteps || details.contains { !$0.nextStep.isEmpty }
     let hasChanges = hasNextSteps || details.contains { $0.changes != nil }
     guard
@@ -88,6 +91,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
     if hasChanges { for detail in details { record.blob(detail.changes?.encoded() ?? []) } }
     if hasNextSteps { for detail in details { record.text(detail.nextStep) } }
     if hasJobSteps { for job in jobs { record.text(job.nextStep) } }
+    if lastPlanned != 0 { record.number(lastPlanned) }
     return record.bytes
   }
 
@@ -118,6 +122,7 @@ public struct SealNotificationsCommand: Hashable, Sendable {
       details[index].nextStep = record.text()
     }
     for index in record.isAtEnd ? 0..<0 : jobs.indices { jobs[index].nextStep = record.text() }
+    if !record.isAtEnd { lastPlanned = record.number() }
     if record.isDamaged { return nil }
   }
 }

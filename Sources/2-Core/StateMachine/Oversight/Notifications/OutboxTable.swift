@@ -97,9 +97,13 @@ struct OutboxTable: Sendable {
     var outbox = self[command.recipient]
     let isDigest = command.single == 0 && !isSeparate
     // A single notification may have been folded into a newer one since the leader chose it.
-    let serials =
+    var serials =
       outbox.waiting.values.contains(command.single)
       ? [command.single] : Array(outbox.waitingAlerts.prefix(isDigest ? Self.maxPerMessage : 1))
+    // A later alert waits for the next message, which has its log. One that keeps being folded cannot.
+    serials.removeAll {
+      command.lastPlanned != 0 && $0 > command.lastPlanned && notifications[$0]?.count ?? 0 <= 1
+    }
     guard outbox.sending.isEmpty, !serials.isEmpty else { return }
     for serial in serials {
       guard let notification = notifications[serial] else { continue }

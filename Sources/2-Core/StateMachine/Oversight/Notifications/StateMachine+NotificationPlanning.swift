@@ -134,7 +134,11 @@ extension StateMachine {
     {
       command.single = oldestOutput ?? 0
     }
-    if command.single != 0 { serials = [command.single] }
+    if command.single != 0 {
+      serials = [command.single]
+    } else if version.follows(.leaderDecidesAlerts) {
+      command.lastPlanned = serials.last ?? 0
+    }
     for notification in serials.lazy.compactMap({ notificationState.outboxes.notifications[$0] }) {
       if version.follows(.notificationDetails),
         command.jobs.count < SealNotificationsCommand.maxJobs,

@@ -101,6 +101,9 @@ extension StateMachine {
     let old = try access.completed(
       access.teams.find(given.name, field: "team.name", expecting: request.expectedVersion))
     var team = try merge(given, into: old, mask: request.updateMask)
+    if request.updateMask.contains("approvers") || team.approvers != old.approvers {
+      team.lostApprover = false
+    }
     guard team != old else { return answer(output) { old.encoded() } }
     (team.version, team.updateTime) = (old.version + 1, time)
     let change = try change(to: team, command)
@@ -132,6 +135,12 @@ extension StateMachine {
       \.definitions)
     if let job = own.first.map({ jobs[job: $0].name }) ?? declared.first?.name {
       throw .team(TeamRefusal(.hasJobs, job))
+    }
+    // A later team of the same name would get them.
+    if let secret = secrets.resources.all.first(where: {
+      $0.definition.modules.contains { TeamName.owning($0) == name }
+    }) {
+      throw .team(TeamRefusal(.hasSecrets, secret.name))
     }
     var change = AccessChange(access)
     for binding in access.bindings where binding.grant.team == name { change.remove(binding) }

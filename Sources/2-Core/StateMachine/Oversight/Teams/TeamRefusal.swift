@@ -59,6 +59,8 @@ public struct TeamRefusal: Hashable, Sendable {
     case foreignHost = 8
     /// The files of the team `subject` are checked, but nobody may sync them.
     case noSyncer = 9
+    /// The team cannot be deleted while the secret `subject` is for its modules.
+    case hasSecrets = 10
   }
 
   public let rule: Rule
@@ -86,7 +88,7 @@ public struct TeamRefusal: Hashable, Sendable {
     switch rule {
     case .notGiven, .ownedByTeam, .foreignHost: (.permissionDenied, .permissionDenied)
     case .badName: (.invalidArgument, .nameInvalid)
-    case .inUse, .accessOff, .accessNeeded, .hasJobs, .noSyncer:
+    case .inUse, .accessOff, .accessNeeded, .hasJobs, .noSyncer, .hasSecrets:
       (.failedPrecondition, .fieldInvalid)
     }
   }

@@ -34,7 +34,8 @@ extension StateMachine {
 
   func teamWithApprovers(of slot: Int32) -> String? {
     access.teams.owner(of: module(ofJob: executions[slot].job)).flatMap {
-      access.members(of: $0, as: .approver).isEmpty ? nil : $0
+      access.teams.all[$0]?.lostApprover == true || !access.members(of: $0, as: .approver).isEmpty
+        ? $0 : nil
     }
   }
 

@@ -7,12 +7,17 @@ public struct DeadLetterRecord: Hashable, Sendable {
   /// Whether the execution counts towards `scheduled_dead_letters`. Never set before machine version
   /// 11, so that no setting discards what an earlier release promised to keep.
   var isScheduled = false
+  /// The schedule for which it counts from machine version 12 on. Before, it counted for the whole job.
+  var schedule = RecordID.none
+
+  var group: RecordID { schedule == .none ? job : schedule }
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 12)
     record.byte(1)
     record.id(job)
     if isScheduled { record.flag(true) }
+    if schedule != .none { record.id(schedule) }
     return record.bytes
   }
 
@@ -26,6 +31,7 @@ public struct DeadLetterRecord: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     self.init(id: id, job: record.id())
     if !record.isAtEnd { isScheduled = record.flag() }
+    if !record.isAtEnd { schedule = record.id() }
     if record.isDamaged { return nil }
   }
 }
@@ -35,6 +41,7 @@ struct DeadLetterTable: Sendable {
   private var jobs: [RecordID: RecordID] = [:]
   private var counts: [RecordID: Int] = [:]
   private var scheduled: [RecordID: SortedDeque<RecordID>] = [:]
+  private var groups: [RecordID: RecordID] = [:]
 
   init() {}
 
@@ -44,23 +51,26 @@ struct DeadLetterTable: Sendable {
 
   func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
 
-  /// Returns the dead letters of a job's scheduled runs that precede the newest `kept`, oldest first.
-  func oldestScheduled(of job: RecordID, keeping kept: Int, maxCount: Int) -> [RecordID] {
-    scheduled[job].map { Array($0.dropLast(kept).prefix(maxCount)) } ?? []
+  /// Returns the dead letters of a group that precede the newest `kept`, oldest first.
+  func oldestScheduled(of group: RecordID, keeping kept: Int, maxCount: Int) -> [RecordID] {
+    scheduled[group].map { Array($0.dropLast(kept).prefix(maxCount)) } ?? []
   }
 
   mutating func insert(_ letter: DeadLetterRecord) {
     if jobs.updateValue(letter.job, forKey: letter.id) == nil {
       counts[letter.job, default: 0] += 1
     }
-    if letter.isScheduled { scheduled[letter.job, default: SortedDeque()].insert(letter.id) }
+    guard letter.isScheduled else { return }
+    scheduled[letter.group, default: SortedDeque()].insert(letter.id)
+    groups[letter.id] = letter.group
   }
 
   mutating func remove(_ id: RecordID) {
     guard let job = jobs.removeValue(forKey: id), let count = counts[job] else { return }
     counts[job] = count == 1 ? nil : count - 1
-    scheduled[job]?.remove(id)
-    if scheduled[job]?.isEmpty == true { scheduled[job] = nil }
+    guard let group = groups.removeValue(forKey: id) else { return }
+    scheduled[group]?.remove(id)
+    if scheduled[group]?.isEmpty == true { scheduled[group] = nil }
   }
 
   /// Returns the dead letters sorted by id, for comparisons. Takes O(n log n).

@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 extension StateMachine {
@@ -12,9 +13,13 @@ extension StateMachine {
     // Each run of a backfill was requested for its own period, so no later run replaces it.
     letter.isScheduled =
       version.follows(.scheduledDeadLetters) && failed.schedule != .none && failed.role.isRegular
+    if letter.isScheduled, version.follows(.deadLettersPerSchedule) {
+      letter.isScheduled = !dependsOnDate(jobs[job: failed.job].name)
+      if letter.isScheduled { letter.schedule = failed.schedule }
+    }
     if letter.isScheduled {
       let older = deadLetters.oldestScheduled(
-        of: job, keeping: Int(settings.scheduledDeadLetters) - 1,
+        of: letter.group, keeping: Int(settings.scheduledDeadLetters) - 1,
         maxCount: StateMachine.maxDiscardsPerFailure)
       for id in older { discard(id, &output) }
     }
@@ -22,6 +27,23 @@ extension StateMachine {
     deadLetters.insert(letter)
     output.put(Keys.key(.deadLetter, failed.id), letter.encoded())
     return true
+  }
+
+  /// Returns whether each scheduled run of a job has work of its own: a schedule runs all missed dates,
+  /// or a command of the job or of its steps' jobs reads the date.
+  package func dependsOnDate(_ name: String) -> Bool {
+    guard let slot = jobs.slot(nameOrID: name) else { return false }
+    if scheduleIndexes(of: slot).contains(where: { schedules[$0].catchUp == .all }) { return true }
+    var (open, seen) = ([name], Set([name]))
+    while let next = open.popLast() {
+      guard let slot = jobs.slot(nameOrID: next) else { continue }
+      let job = jobs[version: jobs[job: slot].current].definition.message
+      let commands = [job.command] + job.steps.map(\.command)
+      let date = TextSearch("CARILLON_DUE", ignoresCase: false)
+      if commands.contains(where: { date.isFound(in: $0) }) { return true }
+      open += job.steps.filter(\.runsJob).map(\.jobName).filter { seen.insert($0).inserted }
+    }
+    return false
   }
 
   /// Discards a dead letter at a user's request.

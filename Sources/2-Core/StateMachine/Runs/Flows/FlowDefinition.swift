@@ -19,6 +19,7 @@ struct FlowDefinition: Sendable, Hashable {
   let policy: Execution.ChildPolicy
   /// The selector of the job's placement.
   let selector: String
+  let environment: [Label]
   let mayMove: Bool
   let inheritsValues: Bool
   let hasStrictOutputs: Bool
@@ -33,6 +34,7 @@ struct FlowDefinition: Sendable, Hashable {
     waitsForAll = job.steps.filter { $0.isCleanup && $0.needs.isEmpty }.map(\.name)
     wholeRunSteps = (try? FlowCheck.ordered(job.plannedSteps)) ?? []
     (hasCommands, target, policy) = (job.hasStepCommands, job.target, job.childPolicy)
+    environment = job.environment
     let keys = job.withEditionDefaults
     (selector, cleanupScope) = (job.placement?.required ?? "", keys.cleanupScope)
     (mayMove, repeatsOnChange) = (keys.mayMove == true, keys.repeatOnChange == true)

@@ -12,6 +12,8 @@ struct StepRule: Sendable, Hashable {
   var forEach = ""
   /// The ID of the step's `StepCondition`, or 0 if it has none.
   var condition: UInt64 = 0
+  /// A hash of the step's `inputs`, or 0 if it has none.
+  var inputs: UInt64 = 0
 
   var isCleanup: Bool { when != .success }
 }
@@ -22,6 +24,7 @@ extension StepRule {
       when: step.isCleanup ? step.when : .success, allowsFailure: step.allowFailure,
       isCommand: !step.runsJob, namesNeeds: namesNeeds, forEach: step.forEach)
     condition = StepCondition.id(of: step.condition)
+    inputs = StepTrace.hash(step.inputs)
   }
 }
 
@@ -132,6 +135,10 @@ struct FlowMember: Sendable, Hashable {
   fileprivate var bytes: Int { input.count + outputs.textBytes + trace.resultValues.textBytes }
   var label: String { kind == .items ? FanOutList.label(of: input) : name.isEmpty ? job : name }
 
+  func variablesHash(in flow: FlowDefinition?) -> UInt64 {
+    rule.isCommand ? StepTrace.hash(flow?.environment ?? []) : 0
+  }
+
   /// The member as it is carried over into a requeued flow.
   var repeated: FlowMember {
     guard !isDone else {
@@ -234,9 +241,11 @@ extension RecordWriter {
     for value in [rule.allowsFailure, rule.isCommand, rule.namesNeeds] { flag(value) }
     text(rule.forEach)
     flag(member.hasList)
-    let mask: UInt8 = (member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0)
+    var mask: UInt8 = (member.isRejected ? 1 : 0) | (member.hasVersion11Fields ? 2 : 0)
+    if rule.inputs != 0 { mask |= 16 }
     byte(mask | (member.boxedTrace == nil ? 0 : 4) | (member.ranOnEphemeral ? 8 : 0))
     text(member.error)
+    if rule.inputs != 0 { number(rule.inputs) }
     guard member.hasVersion11Fields else { return }
     text(member.ranOn)
     flag(member.site != nil)
@@ -277,6 +286,7 @@ extension RecordReader {
     member.hasList = flag()
     let mask = byte()
     (member.isRejected, member.error) = (mask & 1 != 0, text())
+    if mask & 16 != 0 { member.rule.inputs = number() }
     guard mask & 2 != 0 else { return member }
     (member.ranOn, member.ranOnEphemeral) = (text(), mask & 8 != 0)
     if flag() { member.site = Boxed(RunSite(from: &self)) }

@@ -63,21 +63,30 @@ extension StateMachine {
     let bytes = createPart(
       &new, in: queue, as: member, index, of: parent, source, needsRoom: needsRoom, &output)
     if bytes != nil, member.kind == .steps {
-      let command = command(of: member, in: definition(ofFlow: id), run: id)
+      let definition = definition(ofFlow: id)
+      let hash = commandHash(of: member, in: definition, run: id)
       flows.update(member: index, of: id, &output) {
-        $0.trace.command = StepTrace.hash(command.utf8)
+        ($0.trace.command, $0.trace.variables) = (hash, member.variablesHash(in: definition))
       }
     }
     return bytes
   }
 
-  /// Returns the command of a step, or that of its job.
+  /// Returns a hash of a step's command and variables, or of those of its job. It is 0 without a command.
+  /// The flow's variables count only if the command names them, because they are shared by all steps.
   /// - Parameter run: the flow whose job versions count, or `.none` for the newest ones.
-  func command(of step: FlowMember, in definition: FlowDefinition?, run: RecordID) -> String {
-    step.rule.isCommand
-      ? definition?[step: step.name].command ?? ""
-      : version(ofPart: step.job, in: run).map { jobs[version: $0].definition.message.command }
-        ?? ""
+  func commandHash(of member: FlowMember, in definition: FlowDefinition?, run: RecordID) -> UInt64 {
+    let step = definition?[step: member.name] ?? FlowStep()
+    let slot = member.rule.isCommand ? nil : version(ofPart: member.job, in: run)
+    let job = slot.map { jobs[version: $0].definition.message }
+    let command = job?.command ?? step.command
+    var variables =
+      job?.environment
+      ?? definition?.environment.filter {
+        TextSearch($0.key, ignoresCase: false).isFound(in: command)
+      } ?? []
+    variables.override(with: step.environment)
+    return command.isEmpty ? 0 : StepTrace.hash(variables, with: command)
   }
 
   /// Ends a member that gets no execution, and returns 0 as the size of its payload.

@@ -36,6 +36,8 @@ extension StateMachine {
     var isFatal = false
     /// The name without the prefix that `variables` gives to an unsafe one.
     var plainName = ""
+    /// Whether the value yields to all others, and to a parameter's default.
+    var isLast = false
 
     /// False for a name such as PGHOST, with which another job could redirect the part's secrets. No list
     /// covers all such names, but POSIX leaves those in lower case to applications.
@@ -43,7 +45,10 @@ extension StateMachine {
   }
 
   /// - Parameter readsRun: whether the part's job has parameters, which any value of the run can fill.
-  private func offers(to part: FlowOptions, job: String, readsRun: Bool) -> [Offer] {
+  /// - Parameter subFlows: the jobs of the flows between this part and the step that gets the values.
+  private func offers(to part: FlowOptions, job: String, readsRun: Bool, subFlows: [String] = [])
+    -> [Offer]
+  {
     guard let index = part.memberIndex, let flow = flows[part.parent],
       flow.source.kind != .children,
       let parent = parentExecution(of: part.parent)
@@ -85,10 +90,8 @@ extension StateMachine {
     }
     if source.kind == .steps, let definition {
       found += missingOutputs(before: index, in: flow.members, definition, run: part.parent)
-      let outputs = outputs(before: index, in: flow.members, definition, job: job)
-      (found, last) = (
-        found + outputs.filter { !$0.isLast }.map(\.offer), outputs.filter(\.isLast).map(\.offer)
-      )
+      let outputs = outputs(before: index, in: flow.members, definition, job: job, hiding: subFlows)
+      (found, last) = (found + outputs.filter { !$0.isLast }, outputs.filter(\.isLast))
       if let declared, readsRun || inherits, let values = declared.values(in: source.payload) {
         found += declared.all.compactMap { one in
           values.value(named: one.name).flatMap { $0 == .null && !readsRun ? nil : $0 }.map {
@@ -97,7 +100,8 @@ extension StateMachine {
         }
       }
     }
-    let outer = offers(to: source.options, job: job, readsRun: readsRun)
+    let subFlows = subFlows + (source.kind == .steps ? [jobs[job: parent.job].name] : [])
+    let outer = offers(to: source.options, job: job, readsRun: readsRun, subFlows: subFlows)
     guard readsRun, flows[source.options.parent]?.source.kind ?? .children == .children else {
       return found + outer + last
     }
@@ -106,12 +110,18 @@ extension StateMachine {
 
   /// Returns the outputs of the steps before a step. In a flow that does not inherit values, those of
   /// sub-flows and items come last, because it was written when they had no effect.
+  /// - Parameter hidden: the sub-flows around the receiver. What their earlier runs have returned would
+  ///   pass for the outputs of this run's steps.
   private func outputs(
-    before index: Int, in members: [FlowMember], _ definition: FlowDefinition, job: String
-  ) -> [(offer: Offer, isLast: Bool)] {
+    before index: Int, in members: [FlowMember], _ definition: FlowDefinition, job: String,
+    hiding hidden: [String]
+  ) -> [Offer] {
     let ancestors = members.ancestors(of: index)
-    var earlier = Array(ancestors.reversed())
     let step = definition[step: members[index].name]
+    var earlier = ancestors.reversed().filter {
+      members[$0].rule.isCommand || !hidden.contains(members[$0].job)
+        || step.undoes.contains(members[$0].name)
+    }
     // Two steps may write the same name, and a cleanup step must remove what its own step created. If
     // that step failed before it wrote the name, the value of a parallel branch must not take its place.
     let undone = earlier.filter { step.undoes.contains(members[$0].name) }
@@ -148,7 +158,8 @@ extension StateMachine {
               && one.writers.allSatisfy(members.ancestors(of: reader).contains)
           }
       }
-      return (offer, isLast(one.writers[0]))
+      offer.isLast = isLast(one.writers[0])
+      return offer
     }
   }
 
@@ -225,7 +236,8 @@ extension StateMachine {
       }
       // Without `inherit_values`, an output only fills a gap.
       let firm = candidates.first { $0.origin != .output || $0.overrides }
-      guard let offer = firm ?? (current == nil ? candidates.first : nil) else { continue }
+      let filler = candidates.first { !$0.isLast || parameter.defaultValue == nil }
+      guard let offer = firm ?? (current == nil ? filler : nil) else { continue }
       guard let value = offer.value else {
         if offer.origin == .input || !onlyReports(part) { problem = problem ?? offer.problem }
         continue

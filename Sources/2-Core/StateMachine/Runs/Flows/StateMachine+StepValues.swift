@@ -129,9 +129,12 @@ extension StateMachine {
         lacking.append(one.name)
       }
     }
+    // A sub-flow may have written an output for its own steps, but a command writes only for later ones.
+    let isMeantForLaterSteps = members.allSatisfy { $0.kind != .steps && $0.inner.isEmpty }
     flows.update(member: index, of: options.parent, &output) {
       ($0.outputs, $0.trace.unusableOutputs) = (values, lacking)
-      $0.trace.ambiguousOutputs = all.filter(\.isConflict).map(\.name)
+      $0.trace.ambiguousOutputs =
+        isMeantForLaterSteps ? lacking : all.filter(\.isConflict).map(\.name)
     }
   }
 }

@@ -237,7 +237,7 @@ extension StateMachine {
     of id: RecordID, _ target: Target, _ budget: inout Int, _ output: inout ApplyOutput
   ) {
     guard var check = flows[id]?.progress.hostCheck else { return }
-    if check <= time {
+    if check <= time || mustYieldToNextRun(id, target) {
       checkHosts(of: id, target, &budget, &output)
       guard mayWork(budget) else { return }
       check = time + StateMachine.hostCheckInterval(for: target)
@@ -272,11 +272,26 @@ extension StateMachine {
       || executions[slot].blocks.contains(.approval)
   }
 
+  /// Returns whether a scheduled fleet run only waits for hosts that are away, and would keep the other
+  /// hosts from their next run. A wait that the job has chosen is never cut short.
+  private func mustYieldToNextRun(_ id: RecordID, _ target: Target) -> Bool {
+    guard version.follows(.shortHostWaits), target.waitForHost == nil, let flow = flows[id],
+      flow.source.kind == .hosts, let run = parentExecution(of: flow.source.top),
+      run.role.isRegular,
+      let schedule = schedules.index(of: run.schedule).map({ schedules[$0] }),
+      schedule.isActive, schedule.overlap != .allow, let next = schedule.next,
+      next <= time + Self.hostCheckInterval(for: target) * 2
+    else { return false }
+    return flow.members.contains(where: \.isOver)
+      && flow.members.allSatisfy { $0.isOver || $0.awaySince != .epoch }
+  }
+
   /// Ends the members, at any depth, that have waited too long for their host.
   private mutating func checkHosts(
     of id: RecordID, _ target: Target, host: String = "", isCleanup: Bool = false,
     _ budget: inout Int, _ output: inout ApplyOutput
   ) {
+    let hostWait = mustYieldToNextRun(id, target) ? .zero : target.hostWait
     for index in memberIndexes(in: id, where: { $0.status == .open }) where mayWork(budget) {
       guard let member = flows[id]?.members[index] else { continue }
       let host = member.kind == .hosts ? member.name : host
@@ -296,7 +311,7 @@ extension StateMachine {
         checkHosts(of: member.execution, target, host: host, isCleanup: isCleanup, &budget, &output)
       }
       let limit = target.waitForHost == nil ? nil : target.hostWait
-      let wait = isCleanup ? cleanupWait(for: host, limit: limit) : target.hostWait
+      let wait = isCleanup ? cleanupWait(for: host, limit: limit) : hostWait
       checkHost(host, of: member, slot, wait: wait, &budget, &output)
     }
   }
@@ -311,6 +326,10 @@ extension StateMachine {
       flows.wake(member.execution, at: time, &output)
     }
     let isHeld = member.kind != .hosts && hosts.maintenance[host] != nil
+    // A forgotten host will not return, and the wait would hold up the job's next run on all the others.
+    let isForgotten =
+      isAway && member.kind == .hosts && version.follows(.shortHostWaits) && !knows(host: host)
+    let wait = isForgotten ? .zero : wait
     if isAway, member.kind == .hosts,
       isUnsuitable(host, Admission.kind(of: slot, in: self), version: executions[slot].version)
     {

@@ -49,17 +49,26 @@ struct StepOutput {
     return all
   }
 
-  /// Returns for each name the values of all items or hosts, one on each line.
+  /// Returns for each name a line from each item or host, so that the lines of two names belong together.
   static func joined(_ members: [FlowMember]) -> [StepOutput] {
-    var (all, places) = ([StepOutput](), [String: Int]())
-    for (name, text) in members.flatMap(\.writtenOutputs) {
-      guard let place = places[name] else {
-        places[name] = all.count
-        all.append(StepOutput(name: name, text: text, writers: []))
-        continue
-      }
-      if let text { all[place].text?.append("\n" + text) } else { all[place].text = nil }
+    var (all, places, lines) = ([StepOutput](), [String: Int](), [Int]())
+    func pad(_ place: Int, to index: Int) {
+      all[place].text?.append(String(repeating: "\n", count: index - lines[place]))
+      lines[place] = index
     }
+    for (index, member) in members.enumerated() {
+      for (name, text) in member.writtenOutputs {
+        let place = places[name, default: all.count]
+        if place == all.count {
+          places[name] = place
+          all.append(StepOutput(name: name, text: "", writers: []))
+          lines.append(0)
+        }
+        pad(place, to: index)
+        if let text { all[place].text?.append(text) } else { all[place].text = nil }
+      }
+    }
+    for place in all.indices { pad(place, to: members.count - 1) }
     return all
   }
 }

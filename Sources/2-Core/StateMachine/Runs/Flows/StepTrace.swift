@@ -17,9 +17,11 @@ struct StepTrace: Sendable, Hashable {
   }
 
   var mark = Mark.none
-  /// Hashes of the command that the step ran and of its result, or 0 if there is none.
+  /// Hashes of the step's command with its own variables, and of its result, or 0 if there is none.
   var command: UInt64 = 0
   var result: UInt64 = 0
+  /// A hash of the flow's variables, which a script of the step may have read.
+  var variables: UInt64 = 0
   /// A hash of the inputs with which the step's kept work was done, or 0 unless that has yet to be
   /// compared with its new inputs.
   var keptInputs: UInt64 = 0
@@ -34,9 +36,18 @@ struct StepTrace: Sendable, Hashable {
     bytes.isEmpty ? 0 : Hash128(of: Bytes(bytes)).low | 1
   }
 
+  /// Returns a hash of a text and of named values in any order, or 0 if both are empty.
+  static func hash(_ values: [Label], with text: String = "") -> UInt64 {
+    if values.isEmpty { return hash(text.utf8) }
+    var record = RecordWriter()
+    record.text(text)
+    record.labels(values.sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) })
+    return hash(record.bytes)
+  }
+
   func write(to record: inout RecordWriter) {
     record.byte(mark.rawValue)
-    for number in [command, result, keptInputs] { record.number(number) }
+    for number in [command, result, variables, keptInputs] { record.number(number) }
     record.texts(unusableOutputs)
     record.texts(ambiguousOutputs)
     record.labels(resultValues)
@@ -47,7 +58,7 @@ extension StepTrace {
   init(from record: inout RecordReader) {
     self.init(
       mark: record.value(), command: record.number(), result: record.number(),
-      keptInputs: record.number(), unusableOutputs: record.texts(),
+      variables: record.number(), keptInputs: record.number(), unusableOutputs: record.texts(),
       ambiguousOutputs: record.texts(), resultValues: record.labels())
   }
 }

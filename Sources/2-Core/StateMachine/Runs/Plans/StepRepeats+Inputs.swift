@@ -116,7 +116,7 @@ extension StepRepeats {
         part.reason = .treatedAsDone
       } else if let source = sourceOfChange(to: index) ?? writerOfFiles(before: index) {
         (part.reason, part.cause) = (.keptWithOldInputs, steps[source].name)
-      } else if member.isDone, planner.isEdited(member) {
+      } else if member.isDone, planner.isEdited(member, withSharedVariables: true) {
         part.reason = .keptDespiteEdit
       }
     }
@@ -185,14 +185,16 @@ extension StepRepeats {
 
 extension RequeuePlanner {
   /// Returns whether the command of a step, or of one of the steps inside it, differs from what ran.
-  fileprivate func isEdited(_ member: FlowMember) -> Bool {
+  fileprivate func isEdited(_ member: FlowMember, withSharedVariables: Bool = false) -> Bool {
     guard member.trace.command == 0 else {
-      let command = machine.command(of: member, in: definition, run: run)
-      return member.trace.command != StepTrace.hash(command.utf8)
+      return member.trace.command != machine.commandHash(of: member, in: definition, run: run)
+        || withSharedVariables && member.trace.variables != member.variablesHash(in: definition)
     }
     // All items and hosts have run the same steps.
     let parts = member.inner.first?.kind == .steps ? member.inner[...] : member.inner.prefix(1)
-    return parts.contains { !$0.rule.isCleanup && below(member).isEdited($0) }
+    return parts.contains {
+      !$0.rule.isCleanup && below(member).isEdited($0, withSharedVariables: withSharedVariables)
+    }
   }
 
   /// Returns the completed steps, at or below a member, whose jobs require approval.

@@ -29,7 +29,7 @@ enum OperationPages {
       table.add(
         operation.id,
         [
-          Badge.html(operation.state), .id(operation.id, .operation(operation.id)),
+          badge(operation), .id(operation.id, .operation(operation.id)),
           purpose(operation), progress(operation),
           .person(operation.creator),
           .time(operation.createTime),
@@ -47,11 +47,11 @@ enum OperationPages {
     let isOnEvents = operation.kind == .replay || !consumer.isEmpty
     let errors = ([operation.error].compactMap { $0 } + operation.itemErrors).map(\.message)
     let verdict: HTML = """
-      <p class="verdict" data-state="\(operation.state.word)">\(Badge.html(operation.state)) \
+      <p class="verdict" data-state="\(operation.state.word)">\(badge(operation)) \
       \(progress(operation))</p>
       """
     return Page(
-      "Operation: \(DisplayName.of(operation.state.word))", refresh: isRunning ? 1 : 5,
+      "Operation: \(DisplayName.of(operation.shownState))", refresh: isRunning ? 1 : 5,
       [
         .heading(
           .title("Operation", .operations, id: operation.id),
@@ -72,6 +72,7 @@ enum OperationPages {
             operation.kind == .backfill
               ? .link("View all", .executions(where: operation.runsFilter)) : nil
           ),
+          ("Reruns", operation.shownState == "QUEUED" && !isOnEvents ? reruns(of: operation) : nil),
           ("Unfinished", .nonzero(operation.liveRuns)),
           ("Skipped", .nonzero(operation.skipped)),
           ("Failed", .nonzero(operation.failed)),
@@ -84,6 +85,16 @@ enum OperationPages {
         ]),
         failedRuns(of: operation),
       ])
+  }
+
+  private static func badge(_ operation: Operation) -> HTML {
+    Badge.html(state: operation.shownState)
+  }
+
+  private static func reruns(of requeue: Operation) -> HTML {
+    let start = "create_time >= \"\(requeue.createTime ?? .epoch)\""
+    let filter = FilterText.all([FilterText.term("creator", requeue.creator), start])
+    return .link("See how they end", .executions(where: filter))
   }
 
   private static func backfillActions(_ backfill: Operation, _ context: RequestContext) -> [HTML] {
@@ -157,6 +168,11 @@ enum OperationPages {
 }
 
 extension Operation {
+  /// A requeue or a replay only starts work, which may still fail.
+  fileprivate var shownState: String {
+    state == .succeeded && [.requeue, .replay].contains(kind) ? "QUEUED" : state.word
+  }
+
   /// The filter for the runs of a backfill.
   fileprivate var runsFilter: String { FilterText.term("backfill", id) }
 }

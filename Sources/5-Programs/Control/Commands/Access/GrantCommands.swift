@@ -92,7 +92,18 @@ struct AccessGrant: ClusterCommand {
     func lines(_ made: Binding?) -> [String] {
       let text = AccessText.role(made ?? wanted)
       let old = before.first { $0.id == made?.id }.map(AccessText.role) ?? text
-      return ["\(who) is now \(text)" + (old == text ? "" : " (was \(old))")]
+      let wider = before.filter {
+        !wanted.team.isEmpty && $0.team.isEmpty && $0.id != made?.id && $0.role.covers(wanted.role)
+      }
+      Terminal.warn(
+        wider.map {
+          "\(who) is still \(AccessText.role($0)): to end that, run "
+            + "'clusterctl access revoke --binding \($0.name)'"
+        })
+      return [
+        "\(who) is now \(wider.isEmpty ? "" : "also ")\(text)"
+          + (old == text ? "" : " (was \(old))")
+      ]
     }
     let printer = Printer(format: cluster.output)
     if who.contains(":") {

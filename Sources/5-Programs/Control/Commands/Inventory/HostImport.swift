@@ -61,9 +61,11 @@ struct HostImport: ClusterCommand {
     Terminal.warn(plan.warnings)
     if plan.hosts.isEmpty || inventory.hosts.isEmpty, !inventory.names.isEmpty { throw unusable }
     let (vanished, removed) = (plan.vanishedGroups(of: stored), prune ? plan.left.map(\.host) : [])
-    if !vanished.isEmpty || !removed.isEmpty {
+    let joined = plan.joinedGroups(of: stored)
+    if !vanished.isEmpty || !removed.isEmpty || !joined.isEmpty {
       let jobs = try await cluster.allJobs()
-      Terminal.warn(ImportPlan.warnings(vanished: vanished, removed: removed, jobs: jobs))
+      Terminal.warn(
+        ImportPlan.warnings(vanished: vanished, removed: removed, joined: joined, jobs: jobs))
     }
     if inventory.names.isEmpty, !removed.isEmpty, !applier.dryRun {
       try confirmation.ask(

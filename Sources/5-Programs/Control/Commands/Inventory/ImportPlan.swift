@@ -137,7 +137,20 @@ struct ImportPlan {
         source: source, count: count * 2 >= min(hosts.count, inventory.names.count) ? count : 0
       )
     }
-    if let best = shared.max(by: { $0.count < $1.count }), best.count > 0 { return best.source }
+    if let best = shared.max(by: { $0.count < $1.count }), best.count > 0 {
+      // Staging and production often use the same names for other machines.
+      guard
+        best.source == name
+          || members[best.source]?.contains(where: { addresses.contains($0.address) }) == true
+      else {
+        throw Problem(
+          "the inventory has the host names of the source '\(best.source)', but none of its addresses",
+          hint:
+            "if those hosts have moved, add --source \(best.source); other machines need other names",
+          status: .data)
+      }
+      return best.source
+    }
     let numbered = (2...members.count + 2).map { "\(name.prefix(56))-\($0)" }
     return ([name] + numbered).first { members[$0] == nil } ?? name
   }
@@ -211,26 +224,46 @@ struct ImportPlan {
     return Set(stored.values.flatMap(\.groups)).subtracting(after.values.flatMap(\.groups)).sorted()
   }
 
-  /// Names the jobs that depend on a vanished group or on a removed host.
-  static func warnings(vanished: [String], removed: [String], jobs: [Job]) -> [String] {
-    var mentions: [String: Set<String>] = [:]
+  /// Returns the labels of the groups that only other sources have had so far.
+  func joinedGroups(of stored: [String: AddHostRequest]) -> [String] {
+    let names = Set(hosts.map(\.host))
+    let own = stored.values.filter { $0.source == source || names.contains($0.host) }
+    return Set(hosts.flatMap(\.groups)).intersection(stored.values.flatMap(\.groups))
+      .subtracting(own.flatMap(\.groups)).sorted()
+  }
+
+  /// Names the jobs that depend on a vanished group or on a removed host, and those that a joined group
+  /// would take to the hosts of another source.
+  static func warnings(vanished: [String], removed: [String], joined: [String] = [], jobs: [Job])
+    -> [String]
+  {
+    var (mentions, confined) = ([String: Set<String>](), Set<String>())
     for job in jobs where !job.isDeleted {
       let placement = job.placement ?? Placement()
       for selector in [placement.required, placement.preferred] + job.steps.map(\.on) {
         let words = HostSelector.text(ifHosts: selector)
           .split { $0.isWhitespace || "=!<>:\"'()".contains($0) }
+        if selector == placement.required, words.contains(sourceKey[...]) {
+          confined.insert(job.name)
+        }
         for (key, value) in zip(words, words.dropFirst()) {
           let label = key == "host" ? "host=\(value)" : String(key.drop { $0 == "-" })
           mentions[label, default: []].insert(job.name)
         }
       }
     }
-    return vanished.map { group in
-      "no imported host has the label \(group) any longer"
-        + (mentions[group].map {
-          ", so it selects and excludes nothing in these jobs: \(JobFolder.list($0.sorted()))"
-        } ?? "")
-    }
+    let widened = Set(joined.flatMap { mentions[$0] ?? [] }).subtracting(confined).sorted()
+    let widening = """
+      these jobs select a group that another source has too, so they get the hosts of both: \
+      \(JobFolder.list(widened)); to limit a job, add '\(sourceKey) = NAME' to its selector
+      """
+    return (widened.isEmpty ? [] : [widening])
+      + vanished.map { group in
+        "no imported host has the label \(group) any longer"
+          + (mentions[group].map {
+            ", so it selects and excludes nothing in these jobs: \(JobFolder.list($0.sorted()))"
+          } ?? "")
+      }
       + removed.compactMap { host in
         mentions["host=\(host)"].map {
           "these jobs still name host '\(host)': \(JobFolder.list($0.sorted()))"

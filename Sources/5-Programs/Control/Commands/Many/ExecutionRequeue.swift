@@ -127,8 +127,15 @@ struct ExecutionRequeue: ClusterCommand {
   }
 
   private func printPlans(matching filter: String, on cluster: Cluster) async throws {
-    let page: ListExecutionsResponse = try await cluster.read(
+    var page: ListExecutionsResponse = try await cluster.read(
       Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 100, filter: filter))
+    if failedOnly {
+      // Only the node knows whether a completed flow has a failed part.
+      let ids = page.executions.requeuedByJob.joined().map(\.id)
+      let items = ids.isEmpty ? [] : try await requeue(Selection(ids: ids), true, on: cluster).items
+      let failed = Set(items.filter { $0.error == nil }.map(\.execution))
+      page.executions.removeAll { !failed.contains($0.id) }
+    }
     let scope = page.nextPageToken.isEmpty ? "" : " among the newest 100 matches"
     for runs in page.executions.requeuedByJob where cluster.output == .table {
       Terminal.printError(
@@ -183,7 +190,7 @@ struct ExecutionRequeue: ClusterCommand {
   }
 
   /// Prints the node's warnings about the first few executions, and their values in a dry run.
-  /// - Returns: whether a rerun would follow a later success, or overlap another run.
+  /// - Returns: whether a rerun would follow a later success or a lost attempt, or overlap another run.
   private func preview(_ ids: [String], payload: Bytes, on cluster: Cluster) async throws -> Bool {
     var codes: [Warning.Code] = []
     for id in ids.prefix(20) {
@@ -194,7 +201,7 @@ struct ExecutionRequeue: ClusterCommand {
       guard options.dryRun, !plan.values.isEmpty else { continue }
       Terminal.printError((["rerun of \(id)"] + PlanText.values(plan)).joined(separator: "\n"))
     }
-    return codes.contains(.laterSuccess) || codes.contains(.runOverlaps)
+    return !Set(codes).isDisjoint(with: [.laterSuccess, .runOverlaps, .outcomeUnknown])
   }
 
   /// Asks a user at a terminal before completed parts are repeated.

@@ -24,7 +24,9 @@ extension Team: NamedResource {
     let pairs = labels.map { "\($0.key)=\($0.value)" }
     var lines = FieldLine.all([
       "description": description, "labels": list(pairs), "operators": list(operators),
-      "approvers": list(approvers), "viewers": list(viewers), "syncers": list(syncers),
+      "approvers": approvers.isEmpty && lostApprover
+        ? "none left, so only admins approve" : list(approvers),
+      "viewers": list(viewers), "syncers": list(syncers),
     ])
     lines += section(
       "runs on:",

@@ -4415,7 +4415,7 @@ const ProtobufCMessageDescriptor carillon__v1__team__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__team__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__team__field_descriptors[22] =
+static const ProtobufCFieldDescriptor carillon__v1__team__field_descriptors[23] =
 {
   {
     "name",
@@ -4681,6 +4681,18 @@ static const ProtobufCFieldDescriptor carillon__v1__team__field_descriptors[22] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "lost_approver",
+    23,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Team, lost_approver),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__team__field_indices_by_name[] = {
   5,   /* field[5] = approvers */
@@ -4694,6 +4706,7 @@ static const unsigned carillon__v1__team__field_indices_by_name[] = {
   17,   /* field[17] = labels */
   19,   /* field[19] = last_sync */
   11,   /* field[11] = listens */
+  22,   /* field[22] = lost_approver */
   0,   /* field[0] = name */
   4,   /* field[4] = operators */
   10,   /* field[10] = pools */
@@ -4709,7 +4722,7 @@ static const unsigned carillon__v1__team__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__team__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 22 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__team__descriptor =
 {
@@ -4719,7 +4732,7 @@ const ProtobufCMessageDescriptor carillon__v1__team__descriptor =
   "Carillon__V1__Team",
   "carillon.v1",
   sizeof(Carillon__V1__Team),
-  22,
+  23,
   carillon__v1__team__field_descriptors,
   carillon__v1__team__field_indices_by_name,
   1,  carillon__v1__team__number_ranges,

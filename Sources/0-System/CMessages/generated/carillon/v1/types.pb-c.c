@@ -283,7 +283,7 @@ const ProtobufCMessageDescriptor carillon__v1__count__descriptor =
   (ProtobufCMessageInit) carillon__v1__count__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[63] =
+static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_number[64] =
 {
   { "CODE_UNSPECIFIED", "CARILLON__V1__WARNING__CODE__CODE_UNSPECIFIED", 0 },
   { "FIELD_WITHOUT_EFFECT", "CARILLON__V1__WARNING__CODE__FIELD_WITHOUT_EFFECT", 1 },
@@ -348,11 +348,12 @@ static const ProtobufCEnumValue carillon__v1__warning__code__enum_values_by_numb
   { "LATER_SUCCESS", "CARILLON__V1__WARNING__CODE__LATER_SUCCESS", 115 },
   { "SCHEDULE_VALUES_DIFFER", "CARILLON__V1__WARNING__CODE__SCHEDULE_VALUES_DIFFER", 116 },
   { "OTHER_SUCCESS", "CARILLON__V1__WARNING__CODE__OTHER_SUCCESS", 117 },
+  { "OUTCOME_UNKNOWN", "CARILLON__V1__WARNING__CODE__OUTCOME_UNKNOWN", 118 },
 };
 static const ProtobufCIntRange carillon__v1__warning__code__value_ranges[] = {
-{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 63}
+{0, 0},{37, 20},{90, 46},{100, 48},{110, 55},{0, 64}
 };
-static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[63] =
+static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by_name[64] =
 {
   { "ADMIN_TOKEN_EXPIRING", 34 },
   { "CERTIFICATE_FILES", 30 },
@@ -389,6 +390,7 @@ static const ProtobufCEnumValueIndex carillon__v1__warning__code__enum_values_by
   { "NO_PROGRESS", 43 },
   { "NO_WORKER", 11 },
   { "OTHER_SUCCESS", 62 },
+  { "OUTCOME_UNKNOWN", 63 },
   { "OVERLOADED", 42 },
   { "OWNER_CHANGED", 18 },
   { "PLACEMENT_CHANGED", 17 },
@@ -425,9 +427,9 @@ const ProtobufCEnumDescriptor carillon__v1__warning__code__descriptor =
   "Code",
   "Carillon__V1__Warning__Code",
   "carillon.v1",
-  63,
+  64,
   carillon__v1__warning__code__enum_values_by_number,
-  63,
+  64,
   carillon__v1__warning__code__enum_values_by_name,
   5,
   carillon__v1__warning__code__value_ranges,

@@ -848,10 +848,11 @@ struct  Carillon__V1__Team
   Carillon__V1__Team__Reach *reach;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  protobuf_c_boolean lost_approver;
 };
 #define CARILLON__V1__TEAM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__team__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, 0,NULL, 0 }
 
 
 struct  Carillon__V1__CreateTeamRequest

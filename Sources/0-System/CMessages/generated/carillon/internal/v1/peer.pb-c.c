@@ -2714,7 +2714,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__peer_address__descripto
   (ProtobufCMessageInit) carillon__internal__v1__peer_address__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__internal__v1__join_request__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__internal__v1__join_request__field_descriptors[13] =
 {
   {
     "name",
@@ -2860,10 +2860,23 @@ static const ProtobufCFieldDescriptor carillon__internal__v1__join_request__fiel
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "clock",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_INT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__JoinRequest, clock),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__internal__v1__join_request__field_indices_by_name[] = {
   1,   /* field[1] = address */
   5,   /* field[5] = client_address */
+  12,   /* field[12] = clock */
   3,   /* field[3] = cluster_high */
   4,   /* field[4] = cluster_low */
   2,   /* field[2] = incarnation */
@@ -2878,7 +2891,7 @@ static const unsigned carillon__internal__v1__join_request__field_indices_by_nam
 static const ProtobufCIntRange carillon__internal__v1__join_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descriptor =
 {
@@ -2888,7 +2901,7 @@ const ProtobufCMessageDescriptor carillon__internal__v1__join_request__descripto
   "Carillon__Internal__V1__JoinRequest",
   "carillon.internal.v1",
   sizeof(Carillon__Internal__V1__JoinRequest),
-  12,
+  13,
   carillon__internal__v1__join_request__field_descriptors,
   carillon__internal__v1__join_request__field_indices_by_name,
   1,  carillon__internal__v1__join_request__number_ranges,

@@ -558,10 +558,11 @@ struct  Carillon__Internal__V1__JoinRequest
   uint64_t machine_version;
   uint32_t protocol;
   protobuf_c_boolean only_asks;
+  int64_t clock;
 };
 #define CARILLON__INTERNAL__V1__JOIN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__join_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Carillon__Internal__V1__JoinResponse
