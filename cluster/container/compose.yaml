@@ -23,7 +23,7 @@ x-node: &node
   # Allows 10 s for running handlers, 10 s for open calls, and 8 s for the worker to report results.
   stop_grace_period: 40s
   read_only: true
-  tmpfs: [/tmp]
+  tmpfs: ["/tmp:exec"]
   cap_drop: [ALL]
   security_opt: ["no-new-privileges:true"]
 

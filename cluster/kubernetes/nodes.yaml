@@ -68,10 +68,10 @@ spec:
           env:
             - name: CARILLON_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - name: NAMESPACE
+            - name: CLUSTERD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: DOMAIN
-              value: carillon-nodes.$(NAMESPACE).svc
+              value: carillon-nodes.$(CLUSTERD_NAMESPACE).svc
             - name: CARILLON_FOUNDER
               value: carillon-0
             # Lists all nodes, because the founder asks them whether a cluster already exists.

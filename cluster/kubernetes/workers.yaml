@@ -61,10 +61,10 @@ spec:
             # A pod's name never returns, so the cluster must not wait for it as for an absent host.
             - --label=ephemeral=true
           env:
-            - name: NAMESPACE
+            - name: CLUSTERD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: CARILLON_ENDPOINTS
-              value: carillon.$(NAMESPACE).svc:7600
+              value: carillon.$(CLUSTERD_NAMESPACE).svc:7600
             - name: CARILLON_TLS_AUTHORITY
               value: /etc/carillon/tls/authority.pem
           ports:

@@ -9,9 +9,14 @@ public struct CommandNames: Hashable, Sendable {
   /// `case`, or gives it a default as in `${name:-none}`.
   public private(set) var required: Set<String> = []
 
+  /// The required names in lower case that only the environment can supply: the shell itself expands
+  /// them, and nothing in the command could have set them.
+  public private(set) var external: Set<String> = []
+
   public init(_ command: String) {
     let output = FlowStep.outputVariable
-    var (optional, writesOutputs) = (Set<String>(), false)
+    var (optional, printed) = (Set<String>(), Set<String>())
+    var (redirectsGroup, isOpaque) = (false, command.utf8.starts(with: "#!".utf8))
     for statement in Bytes(command.utf8).split(whereSeparator: "\n;&|(".utf8.contains) {
       var words = statement.split(whereSeparator: " \t\"'".utf8.contains)
         .drop { word in Self.keywords.contains { $0.utf8.elementsEqual(word) } }
@@ -24,7 +29,8 @@ public struct CommandNames: Hashable, Sendable {
         if isTest || hasDefault { optional.insert(name) }
       }
       required.formUnion(used)
-      writesOutputs = writesOutputs || used.contains(output)
+      if used.contains(output), !begins(with: "echo", "printf") { redirectsGroup = true }
+      if begins(with: ".", "source", "eval") { isOpaque = true }
       if let name = Self.name(in: first, before: "=") { optional.insert(name) }
       if begins(with: "read", "for") {
         let names = begins(with: "for") ? words.prefix(1) : words
@@ -34,11 +40,47 @@ public struct CommandNames: Hashable, Sendable {
         let text = words.first(where: { $0.first != UInt8(ascii: "-") }),
         let name = Self.name(in: text, before: "=") ?? Self.name(in: text, before: "<<")
       {
-        written.insert(name)
+        if used.contains(output) { written.insert(name) } else { printed.insert(name) }
       }
     }
     required.subtract(optional)
-    if !writesOutputs { written = [] }
+    if redirectsGroup { written.formUnion(printed) }
+    if !isOpaque, !required.isEmpty {
+      external = required.intersection(Self.externalNames(in: Bytes(command.utf8)))
+    }
+  }
+
+  private static func externalNames(in text: Bytes) -> Set<String> {
+    var (expanded, others, quote, index) = (Set<String>(), Set<String>(), UInt8(0), 0)
+    while index < text.count {
+      let (byte, name) = (text[index], identifier(at: text[index...]))
+      if !name.isEmpty {
+        let before = text[..<index].suffix(2)
+        let isVariable = before.last == UInt8(ascii: "$") || before.elementsEqual("${".utf8)
+        let word = String(decoding: name, as: UTF8.self)
+        if !isVariable {
+          others.insert(word)
+        } else if quote != UInt8(ascii: "'"), name.allSatisfy({ $0 &- 0x41 >= 26 }),
+          byte &- 0x61 < 26,
+          !name.reversed().starts(with: "_proxy".utf8.reversed())
+        {
+          expanded.insert(word)
+        }
+      } else if byte == UInt8(ascii: "\\"), quote != UInt8(ascii: "'") {
+        index += 1
+      } else if text[index...].starts(with: "<<".utf8)
+        || quote == UInt8(ascii: "\"") && byte == UInt8(ascii: "(")
+      {
+        // Quotes have other rules in a here-document, and in a substitution between double quotes.
+        return []
+      } else if byte == quote {
+        quote = 0
+      } else if quote == 0, "'\"".utf8.contains(byte) {
+        quote = byte
+      }
+      index += max(1, name.count)
+    }
+    return expanded.subtracting(others)
   }
 
   private static let keywords = [

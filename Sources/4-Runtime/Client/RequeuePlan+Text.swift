@@ -53,6 +53,13 @@ extension RequeuePlan {
           + "to repeat a step, name it in \(option)"
           + (reason == .keptWithOldInputs ? ", or set repeatOnChange" : ""))
     }
+    let later = parts.drop { $0.reason != .undone }
+    let kept = later.filter { $0.reason == .kept }.map(\.path)
+    if let undone = later.first, !kept.isEmpty {
+      warnings.append(
+        "'\(undone.path)' was undone, but \(list(kept)) is kept: if the cleanup has removed "
+          + "that work too, name it in \(option), and in the cleanup step's undoes")
+    }
     if approvals.isEmpty { return warnings }
     return warnings + [
       "the new run waits for approval, because it repeats work after the approved \(list(approvals))"
@@ -133,6 +140,12 @@ extension ListExecutionsResponse {
       $0.mayHaveParts && $0.endTime != nil && $0.parent.isEmpty && !$0.isOneOff
     }
     return flows.isEmpty ? nil : Selection(ids: flows.map(\.id))
+  }
+
+  /// The runs that a requeue by filter omits, because only one of their failed parts matches.
+  package var runsOfMatchingParts: [String] {
+    let parts = executions.filter { [.failed, .timeout].contains($0.state) && !$0.run.isEmpty }
+    return Set(parts.map(\.run)).subtracting(executions.map(\.id)).sorted()
   }
 }
 

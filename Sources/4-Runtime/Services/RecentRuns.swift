@@ -104,7 +104,11 @@ struct RecentRuns: Sendable {
     // Each run of a backfill was requested for its own date.
     if hasOtherDate, isDated || old.due?.backfill != "" { return .no }
     // The schedule's own values may have been edited, whereas a trigger may pass any.
-    if new.origin == .schedule, new.due?.schedule == old.due?.schedule { return .yes }
+    if new.origin == .schedule, [.schedule, .requeue].contains(old.origin),
+      new.due?.schedule == old.due?.schedule
+    {
+      return .yes
+    }
     guard values[later] == values[earlier] else { return .no }
     guard new.placement == old.placement, new.target == old.target else { return .otherHosts }
     return hasOtherDate && new.due != nil && !new.requeuedFrom.isEmpty ? .otherDate : .yes

@@ -78,6 +78,31 @@ extension AddedHostTests {
     #expect(node.dispatch([own]).isEmpty == reason.isEmpty)
   }
 
+  @Test(arguments: [
+    ("role = db AND NOT group.db = true", ""), ("role = db", "web1"),
+    ("host = web1 AND NOT group.db = true", "web1"),
+  ])
+  mutating func leavingAnInventoryAddsNoWorkToAHost(selector: String, reached: String) throws {
+    try addAndTest("web1") { $0.labels = [Label("import.left", "true"), Label("role", "db")] }
+    try run(on: selector) { $0.target = Target(mode: .all) }
+    #expect(try places().joined(separator: " ") == reached)
+  }
+
+  @Test(arguments: [(["role", "rack"], true), (["rack"], false)], [true, false])
+  mutating func aRunInProgressKeepsTheLabelsThatSelectItsHost(
+    change: (keys: [String], isAllowed: Bool), isFleet: Bool
+  ) throws {
+    node.stepJob("f", ["stop", "start:stop"]) {
+      ($0.placement, $0.target) = (
+        Placement(required: "role = web"), isFleet ? Target(mode: .all, wave: 1) : nil
+      )
+    }
+    _ = try node.newExecution("f")
+    let first = try node.startPart()
+    let changed = add(place(first)) { $0.labels = change.keys.map { Label($0, "web") } }
+    #expect(change.isAllowed ? changed.isSuccess : changed.hostRule == .labelsInUse)
+  }
+
   @Test(arguments: [("", "gate web2 www1"), ("host != www1", "gate web2"), ("host = web1", "web1")])
   mutating func renamedHostIsOneHostUntilItIsPruned(selector: String, reached: String) throws {
     try addAndTest("www1") { $0.connection?.options = [Label("host", "web1")] }

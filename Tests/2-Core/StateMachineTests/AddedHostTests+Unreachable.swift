@@ -23,6 +23,21 @@ extension AddedHostTests {
     #expect(try node.startPart().execution == id)
   }
 
+  @Test mutating func newWorkFindsAHostThatHasReturnedAfterALongAbsence() throws {
+    add("web1")
+    for _ in 0..<5 {
+      node.fail(try node.startPart())
+      node.tick(after: .minutes(16))
+    }
+    node.fail(try node.startPart())
+    node.tick(after: .minutes(1))
+    #expect(try places().isEmpty)
+    let id = try run()
+    node.tick(after: .milliseconds(1))
+    node.complete(try node.startPart())
+    #expect(try node.startPart().execution == id)
+  }
+
   private mutating func failLogin(_ grant: Grant) {
     var fail = Fail(
       execution: grant.execution.text, token: grant.token.rawValue, reason: "NOT_STARTED")

@@ -408,6 +408,15 @@ import Units
     return grants.map(place)
   }
 
+  @Test mutating func aNewNameOfTheSameMachineIsNotANewBoot() throws {
+    addBootJob()
+    node.edit("a", "placement") { $0.placement = Placement(required: "host = web1 OR host = www1") }
+    #expect(try report(boot: "first 20") == ["web1"])
+    add("www1") { $0.connection?.options = [Label("host", "web1")] }
+    node.complete(try node.startPart(), result: #""first 21""#)
+    #expect(try places() == [])
+  }
+
   @Test mutating func bootJobRunsOnceForEachLaterBoot() throws {
     addBootJob()
     #expect(try report(boot: "first 9000") == [])

@@ -247,6 +247,18 @@ import Units
     #expect(able == expected)
   }
 
+  @Test mutating func movingAJobEvadesNeitherItsApproversNorItsBoundary() throws {
+    update(Team(name: "b", operators: ["b-dev", "a-dev"]), "operators")
+    create(Job("pay") { ($0.module, $0.approval) = ("a", Approval(by: .operator)) })
+    let id = try node.newExecution("pay").text
+    let moved = Job("pay") { ($0.module, $0.queue) = ("b", "b") }
+    let request = UpdateJobRequest(job: moved, updateMask: ["module", "queue"])
+    #expect(node.send(.updateJob, request, principal: "a-dev").reason == .permissionDenied)
+    #expect(node.approve(id, by: "ann") == nil)
+    try node.must(.updateJob, request)
+    #expect(node.send(.deleteTeam, DeleteTeamRequest(team: "a")).teamRule == .hasJobs)
+  }
+
   @Test mutating func leaseNamesThePersonButNotAnEventsPublisher() throws {
     create(Job("one") { $0.event = "a.go" })
     node.send(.enqueue, EnqueueRequest(job: "one"), principal: "a-dev")

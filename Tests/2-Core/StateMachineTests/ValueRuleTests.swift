@@ -278,6 +278,45 @@ import Units
     #expect(bench.end(id) == (runs ? "completed" : "failed OUTPUT_MISSING"))
   }
 
+  @Test(
+    arguments: [
+      ("rm -r /data/$part", false), ("rm -r \"/data/${part}\"", false),
+      ("rm -r /data/${part:-none}", true),
+      ("jq '1 as $part | $part'", true), (". ./env; echo $part", true),
+      ("IFS= read -r part; echo $part", true),
+      ("echo $PART $1 $no_proxy", true), ("echo \"$(awk \"a\" '{print $part}')\"", true),
+    ], ["use:mk", "use when=always undoes=mk"])
+  mutating func aStepDoesNotRunWithoutTheOutputOfAScript(
+    command: (text: String, runs: Bool), step: String
+  )
+    throws
+  {
+    try bench.define("f", ["mk -- ./make", "\(step) -- \(command.text)"])
+    if step != "use:mk" { bench.failing = ["mk"] }
+    _ = try bench.start()
+    #expect(try bench.run() == (command.runs ? "mk use" : "mk"))
+    bench.outputs = ["mk": "part=1"]
+    _ = try bench.start()
+    #expect(try bench.run() == "mk use")
+  }
+
+  @Test mutating func aLogLineIsNotAnOutput() throws {
+    let create = #"create -- echo "table=$table"; echo id=1 >> "$CARILLON_OUTPUT""#
+    try bench.define(
+      "f", [create, "drop when=always undoes=create -- drop $table"], params: ["table=t"])
+    bench.outputs = ["create": "id=1"]
+    _ = try bench.start()
+    #expect(try bench.run() == "create drop")
+  }
+
+  @Test(arguments: [("[1]", 2), ("[1,2]", 4)])
+  mutating func theListsOfAnyNumberOfItemsAreJoined(list: String, count: Int) throws {
+    try bench.define("f", ["list for-each=/payload/l", "use for-each=/outputs/list/files"])
+    bench.outputs = ["list": #"files=["ITEM/a","ITEM/b"]"#]
+    _ = try bench.start(#"{"l":\#(list)}"#)
+    #expect(try bench.run().split(separator: " ").count { $0 == "use" } == count)
+  }
+
   @Test(arguments: [
     "input.x=item", "input.x=results.a.y", "input.x=outputs.a", "input.x=outputs.b.y",
     "input.x=params.y", "input.x=y",

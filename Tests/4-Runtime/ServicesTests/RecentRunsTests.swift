@@ -65,6 +65,7 @@ import Units
     (#"failed {"r":1}; done; cancelled {"r":1} from:1"#, "3", .otherSuccess),
     ("failed \(event(1)); done \(event(1, #","replayed":true"#))", nil, .laterSuccess),
     ("failed \(event(1)); done \(event(2))", "1", .otherSuccess),
+    (#"failed eu@1 triggered {"r":2}; done eu@2 {"r":1}"#, "1", .otherSuccess),
     ("cancelled", nil, nil),
     ("cancelled eu@1", "1", nil),
     ("cancelled eu@1; running eu@2", nil, nil),

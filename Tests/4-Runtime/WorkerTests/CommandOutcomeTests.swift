@@ -37,6 +37,17 @@ import Testing
     #expect(worker.lines.map { $0.text.hasSuffix("on the job or the step)") } == [!isLaunched])
   }
 
+  @Test func waitingForBackgroundProcessesIsNoOutput() throws {
+    var worker = SimulatedWorker.connected()
+    worker.lease(5) { $0.isCommand = true }
+    worker.step(
+      .report(.waiting(attempt: 5, processes: ProcessList(count: 1, names: ["sleep (pid 7)"]))))
+    worker.step(.report(.ended(HandlerExit(attempt: 5, reason: .exited, exitCode: 0, signal: 0))))
+    worker.acceptLogs()
+    let usage = try #require(worker.endReports.first).usage
+    #expect(usage.logBytes > 0 && usage.hasNoOutput)
+  }
+
   @Test(arguments: ["", "hello\n"])
   func messagesOfTheWorkerAreNoOutput(_ text: String) throws {
     let kept = ProcessList(count: 1, names: ["gpg-agent (pid 7)"])

@@ -111,6 +111,30 @@ class Previews(ConsoleTest):
         rerun = (f"/executions/{run}/requeue", ["execution", "requeue", run])
         self.assert_both_say(*rerun, None, ("may have done its work", run))
 
+    def test_a_rerun_asks_for_a_value_that_has_become_required(self):
+        self.create("fetch", "true")
+        old = self.fire("fetch", "FAILED")
+        self.site.ctl("schedule", "delete", "fetch/nightly", "--yes")
+        self.site.ctl("job", "update", "fetch", "--param", "mode=*live|dry", "--param", "cur")
+        self.open(f"/executions/{old}/requeue")
+        self.main.locator("button.main").click()
+        expect(self.main.locator("[name='payload/cur']")).to_be_focused()
+
+    def test_a_bulk_rerun_names_the_flows_whose_parts_match_and_takes_ticked_parts(self):
+        self.site.ctl(
+            "job", "create", "relay", "--step", "send -- echo refused >&2; exit 1", "--retries", 0
+        )
+        self.addCleanup(self.site.ctl, "job", "delete", "relay", "--yes", "--live", "cancel")
+        run = self.site.enqueue("relay", "FAILED")
+        self.open(f"/executions/-/requeue?filter=parent={run}")
+        self.sees("only a part matches", run)
+        said = self.said_by("execution", "requeue", "--filter", f"parent = {run}", "--dry-run")
+        self.assertIn(f"by ID: {run}", said)
+        [part] = self.site.executions(f"parent = {run}")
+        self.open(f"/executions/-/requeue/ticked?id={part['id']}")
+        self.press("Run executions again")
+        eventually("the rerun", lambda: self.site.get(f"/executions/{run}").get("requeuedAs"))
+
     def test_a_script_finds_its_own_run_first_in_the_combined_output(self):
         self.create("merge", "true")
         for words in "schedule trigger merge/nightly", "run merge":

@@ -19,6 +19,17 @@ worker = carillon.Worker(name="sleeper", capture_output=False)
 worker.handler("sleep")(lambda c: print(end="started\\n", flush=True) or asyncio.sleep(c.payload))
 worker.run()
 """
+POOL = """
+import time, carillon
+from concurrent.futures import ThreadPoolExecutor
+worker = carillon.Worker(drain_time=0, capture_output=False)
+@worker.handler("pool")
+def pool(context):
+    print("started", flush=True)
+    ThreadPoolExecutor().submit(time.sleep, context.payload).result()
+worker.run()
+print("cleanup", flush=True)
+"""
 FORKER = """
 import os, time
 from carillon._work import signals
@@ -108,6 +119,14 @@ class Faults(FaultCase):
         self.assertEqual(self.client.execution(long).attempts[0].reason, "DRAIN")
         self.assertFalse(self.client.execution(late).attempts)
         self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
+
+    def test_the_threads_of_an_abandoned_handler_do_not_outlive_a_signal(self):
+        self.begin("pool", 600)
+        worker = self.spawn(sys.executable, "-c", POOL, stdout=subprocess.PIPE)
+        self.assertEqual(worker.stdout.read(8), "started\n")
+        worker.terminate()
+        self.assertEqual(worker.wait(30), 0)
+        self.assertEqual(worker.stdout.read(), "cleanup\n")
 
     def test_a_forwarded_signal_is_not_a_second_signal(self):
         repeats = []

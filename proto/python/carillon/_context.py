@@ -164,7 +164,7 @@ class Context(Generic[Payload, Config]):
 
     def progress(self, percent: float, message: str = "") -> None:
         """Reports the attempt's progress. `percent` must be from 0 to 100."""
-        if not 0 <= percent <= 100:
+        if not -1 < percent < 101:  # A sum of fractions may miss its limit by a rounding error.
             raise ValueError(f"progress must be a number from 0 to 100, not {percent!r}")
         self._attempt.activity += 1
         if self._attempt.end is None:

@@ -43,6 +43,7 @@ class Service(abc.ABC, Generic[Argument]):
         self._exit_hooks: list[Callable[[], object]] = []
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()
         self._running = threading.Lock()
+        self._was_signalled = False
 
     def around(self, hook: Hook[Argument]) -> Hook[Argument]:
         """Registers a function that takes a handler's argument and returns a context manager.
@@ -201,4 +202,5 @@ class Service(abc.ABC, Generic[Argument]):
             raise error
 
     def _signalled(self, is_repeat: bool) -> None:
+        self._was_signalled = True
         self.stop(0 if is_repeat else None)

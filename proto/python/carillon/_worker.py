@@ -20,7 +20,7 @@ from ._work.coroutines import Coroutines
 from ._work.loop import Loop
 from ._work.runner import Handler, Runner
 from ._work.session import MAX_ABANDONED
-from ._work.threads import Threads
+from ._work.threads import Threads, skip_threads_at_exit
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -143,4 +143,7 @@ class Worker(Service[Context]):
         capture = output.captured() if self._captures_output else contextlib.nullcontext()
         with capture, contextlib.closing(Threads(self._keeps_threads, self._exit_hooks)) as threads:
             limits = self._max_abandoned, burst, max_attempts
-            Loop(self._nodes, hello, runner.perform, self._stops, threads, *limits).run()
+            loop = Loop(self._nodes, hello, runner.perform, self._stops, threads, *limits)
+            loop.run()
+        if self._was_signalled and loop.has_abandoned_handlers:
+            skip_threads_at_exit()

@@ -452,6 +452,10 @@ public struct VersionRule: Sendable {
   public static let deadLettersPerSchedule = VersionRule(since: .v12)
   /// A fleet run does not wait for a forgotten host, nor for any at the cost of its next run.
   public static let shortHostWaits = VersionRule(since: .v12)
+  /// New work for an added host that is away tests its connection.
+  public static let workTestsHosts = VersionRule(since: .v12)
+  /// An added host keeps the labels by which a run in progress has selected it.
+  public static let runsKeepLabels = VersionRule(since: .v12)
 }
 
 extension UInt32 {

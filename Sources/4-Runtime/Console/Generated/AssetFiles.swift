@@ -1165,6 +1165,10 @@ form.addEventListener("input", ({ target }) => {
 // A link in the preview opens another tab, so that the form keeps its input.
 form.addEventListener("click", ({ target }) => target.closest(".preview .callout a")?.setAttribute("target", "_blank"));
 form.addEventListener("submit", () => clearTimeout(timer));
+// The browser cannot point at a missing value inside a closed group, and would silently refuse to submit.
+form.addEventListener("invalid", ({ target }) => {
+  for (let fold = target.closest("details"); fold; fold = fold.parentElement.closest("details")) fold.open = true;
+}, true);
 form.querySelector("[aria-invalid]")?.focus();
 
 """###),

@@ -25,6 +25,11 @@ extension HostRefusal {
       cannot change the address of host '\(name)', because execution \(RecordID(number).text) has steps \
       left there: wait for it or cancel it. If the machine is the same, set its host_key first
       """
+    case .labelsInUse:
+      """
+      cannot change the labels of host '\(name)', because execution \(RecordID(number).text) has steps \
+      left that select it by them: wait for it or cancel it
+      """
     case .hasOwnWorker:
       "host '\(name)' has its own worker: use another name, or stop the worker and forget the host"
     case .usersWithoutSSH:

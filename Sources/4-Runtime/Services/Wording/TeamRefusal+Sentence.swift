@@ -32,7 +32,7 @@ extension TeamRefusal {
     case .accessNeeded:
       "team '\(subject)' needs access control: delete all teams before you turn it off"
     case .hasJobs:
-      "the team still has job '\(subject)': delete its jobs and their manifests first"
+      "the team still has job '\(subject)' or one of its runs: delete its jobs and their manifests first"
     case .hasSecrets:
       "the team still has secret '\(subject)': delete it, or limit it to other modules, first"
     case .noSyncer:

@@ -25,6 +25,7 @@ extension WorkerState.Attempt {
   private var subject: String { grant.isCommand ? "the command" : "the handler" }
 
   mutating func noteWaiting(for processes: ProcessList, at wall: Instant, now: Monotonic) {
+    hasWaitedForBackground = true
     let hint = grant.isCommand ? " (with keepBackground, the attempt would end now instead)" : ""
     log.addSystemLine(
       "\(subject) has exited; waiting for its background processes: \(processes)\(hint)",

@@ -273,6 +273,12 @@ extension WorkerState {
       if failure == nil { endReport.exitCode = ended.exitCode }
       endReport.usage = AttemptUsage(ended, of: attempt.grant, unenforcedByHost: unenforced ?? [])
     }
+    if failure?.outcome == .snoozed,
+      attempt.handlerReport.events.count + attempt.handlerReport.followUps.count > 0
+    {
+      attempts[index].log.addSystemLine(
+        "the attempt was snoozed, so its events and follow-ups are dropped", at: wall, now: now)
+    }
     attempts[index].log.finish(now: now)
     attempts[index].phase = .closing
     attempts[index].endReport = endReport

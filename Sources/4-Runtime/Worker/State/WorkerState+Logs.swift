@@ -73,7 +73,9 @@ extension WorkerState {
       endReport.usage.logBytes = log.kept
       endReport.usage.logDropped = log.dropped
       // A cluster at machine version 9 rejects this field, but it never grants such an attempt.
-      endReport.usage.hasNoOutput = attempts[index].grant.keepsBackground && !log.hasOutput
+      let allowsBackground =
+        attempts[index].grant.keepsBackground || attempts[index].hasWaitedForBackground
+      endReport.usage.hasNoOutput = allowsBackground && !log.hasOutput
       submit(.end(endReport), &actions)
     }
   }

@@ -88,6 +88,7 @@ struct WorkerState: Sendable {
     var logPausedUntil = Monotonic.zero
     /// Set while the attempt is closing.
     var endReport: EndReport?
+    var hasWaitedForBackground = false
     var handlerReport = HandlerReport()
     /// Whether a progress report is awaiting a response. The next report waits for that response.
     var isProgressPending = false

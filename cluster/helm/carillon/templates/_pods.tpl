@@ -72,10 +72,10 @@ securityContext:
 
 {{/* The variables with which a client finds the nodes. */}}
 {{- define "carillon.endpoints" -}}
-- name: NAMESPACE
+- name: CLUSTERD_NAMESPACE
   valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
 - name: CARILLON_ENDPOINTS
-  value: {{ include "carillon.fullname" . }}.$(NAMESPACE).svc:7600
+  value: {{ include "carillon.fullname" . }}.$(CLUSTERD_NAMESPACE).svc:7600
 {{- end }}
 
 {{/* A volume with the CA certificate, but without the nodes' keys that are in the same Secret. */}}

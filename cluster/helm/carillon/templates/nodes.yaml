@@ -77,10 +77,10 @@ spec:
           env:
             - name: CARILLON_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}
-            - name: NAMESPACE
+            - name: CLUSTERD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
             - name: DOMAIN
-              value: {{ $name }}-nodes.$(NAMESPACE).svc
+              value: {{ $name }}-nodes.$(CLUSTERD_NAMESPACE).svc
             {{- if gt $count 1 }}
             - name: CARILLON_FOUNDER
               value: {{ $name }}-0

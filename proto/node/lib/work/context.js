@@ -35,10 +35,11 @@ function makeContext(secrets, output, outcome) {
     secret: (name) => secretBytes(name).toString(),
     secretBytes,
     progress(percent, message = "") {
-      if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
+      // A sum of fractions may miss its limit by a rounding error.
+      if (!(typeof percent === "number" && percent > -1 && percent < 101)) {
         throw new RangeError(`progress must be a number from 0 to 100, not ${quoted(percent)}`);
       }
-      output.progress(Math.floor(percent), String(message));
+      output.progress(Math.max(0, Math.floor(percent)), String(message));
     },
     emit(name, payload, options = {}) {
       outcome.emit(name, payload, options);

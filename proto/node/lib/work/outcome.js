@@ -59,7 +59,10 @@ class Outcome {
     // The handler has done its work, which a retry would repeat.
     const reject = (/** @type {string} */ error, reason = "RESULT_TOO_LARGE") =>
       failure("FAILED", this.masker.text(error), reason, { final: true });
-    if (this.next.snooze || this.next.hold) return this.#snoozed();
+    if (this.next.snooze || this.next.hold) {
+      if (this.#size > 0) warn("the attempt was snoozed, so its events and follow-ups are dropped");
+      return this.#snoozed();
+    }
     try {
       const [result, contentType] = this.#result(value, warn);
       const size = result?.length ?? 0;

@@ -77,6 +77,10 @@ class Loop:
         self._pause = 0.02
         self._notes: queue.SimpleQueue[tuple[int, str] | None] = queue.SimpleQueue()
 
+    @property
+    def has_abandoned_handlers(self) -> bool:
+        return bool(self._session.abandoned)
+
     def run(self) -> None:
         """Runs the worker. The calling thread only logs, so blocked logging cannot delay heartbeats."""
         threads = [self._spawn(self._connect), self._spawn(self._keep_time)]

@@ -86,9 +86,13 @@ class Runner:
         del attempt.wait  # It refers to the attempt, which must be freed with its payload.
         current.reset(recording)
         output.with_secrets.pop(attempt, None)
+        is_snoozed = "snooze" in context._retry or "hold" in context._retry
+        if is_snoozed and (context._events or context._enqueues):
+            warning = "the attempt was snoozed, so its events and follow-ups are dropped"
+            attempt.write(f"warning: {warning}\n", stream=api.LogLine.STDERR)
         if attempt.log:
             attempt.log.flush(is_cut=attempt.stop is not None)
-        if "snooze" in context._retry or "hold" in context._retry:
+        if is_snoozed:
             end = attempt.failure(
                 "SNOOZED", "the handler asked to be run again later", "SNOOZED", **context._retry
             )

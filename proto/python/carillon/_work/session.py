@@ -86,7 +86,7 @@ class Session:
         self._last_suspect = 0
         #: Attempts that occupy a slot, which they do until the handler has returned and the log is sent.
         self._busy: set[Attempt] = set()
-        self._abandoned: set[Attempt] = set()
+        self.abandoned: set[Attempt] = set()
 
     # The stream
 
@@ -281,14 +281,14 @@ class Session:
     def _free_slots(self) -> int:
         if self.stop_time is not None or len(self._changes) >= _MAX_UNANSWERED:
             return 0
-        used = len(self._busy) + max(0, len(self._abandoned) - self._max_abandoned)
+        used = len(self._busy) + max(0, len(self.abandoned) - self._max_abandoned)
         return max(0, min(self._hello.capacity - used, self._remaining_attempts))
 
     # Attempts
 
     def finished(self, attempt: Attempt, end: api.WorkRequest, now: float) -> None:
         """Records that the handler has returned."""
-        self._abandoned.discard(attempt)
+        self.abandoned.discard(attempt)
         if attempt.end is None:
             self._conclude(attempt, attempt.overriding_stop(end.HasField("complete")) or end, now)
 
@@ -359,7 +359,7 @@ class Session:
                 f"waiting up to {attempt.max_overrun:g} s for it to end"
             )
         if attempt.stop is not None and now >= attempt.abandon_time:
-            self._abandoned.add(attempt)
+            self.abandoned.add(attempt)
             self._warn(
                 f"the handler of execution {lease.execution} ({lease.job}) ignored context.signal and is "
                 f"still running, although its attempt has ended: {attempt.stop.fail.error}"

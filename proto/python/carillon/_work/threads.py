@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextvars
 import gc
+import os
 import queue
 import sys
 import threading
@@ -60,6 +61,21 @@ class Threads:
             except BaseException:  # The attempt must be reported even after `sys.exit`.
                 logger.exception("a hook of on_thread_exit has failed")
         _close_django_connections(only_old=False)
+
+
+def skip_threads_at_exit() -> None:
+    """Ends the process soon after its main thread, instead of waiting for the threads of executors.
+
+    They may be doing the work of an abandoned handler, which another worker is repeating.
+    """
+
+    def watch() -> None:
+        threading.main_thread().join()
+        time.sleep(_MAX_EXIT_SECONDS)
+        logger.warning("exiting, because a handler is still running after the drain time")
+        os._exit(0)
+
+    threading.Thread(target=watch, name="carillon_exit", daemon=True).start()
 
 
 class _Collector:

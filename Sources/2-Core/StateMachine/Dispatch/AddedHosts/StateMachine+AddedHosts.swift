@@ -35,6 +35,9 @@ extension StateMachine {
       {
         throw .host(HostRefusal(.runInProgress, host.name, number: run.rawValue))
       }
+      if version.follows(.runsKeepLabels), let run = run(stranded: old, by: host) {
+        throw .host(HostRefusal(.labelsInUse, host.name, number: run.rawValue))
+      }
       if old.destination != host.destination {
         (host.status.awaySince, host.status.lastTest) = (old.status.awaySince ?? time, nil)
       }
@@ -58,6 +61,7 @@ extension StateMachine {
       }
       passLabels(ofHost: host.name, &output)
       shareMaintenance(with: host.name, &output)
+      if old == nil { inheritBoots(host.name, &output) }
     }
     return answer(output) {
       AddHostResponse(
@@ -65,6 +69,19 @@ extension StateMachine {
         warnings: Rendering.warnings(aboutAdding: host, reserving: key, isNew: old == nil, in: self)
           + (assigned?.warnings ?? [])
       ).encoded()
+    }
+  }
+
+  /// Returns a run whose remaining steps select a host only by its old labels.
+  private func run(stranded old: AddedHost, by new: AddedHost) -> RecordID? {
+    guard old.definition.labels != new.definition.labels else { return nil }
+    return unfinishedRuns(on: old.name, includingHeld: true).first { run in
+      let steps = flows[run]?.members.filter { !$0.isOver } ?? []
+      return steps.flatMap { demands(of: $0, in: run) }.contains { demand in
+        let selectors = demand.kind.requirements?.selectors ?? []
+        return selectors.allSatisfy { $0.matches(old.identity) }
+          && !selectors.allSatisfy { $0.matches(new.identity) }
+      }
     }
   }
 
@@ -181,6 +198,21 @@ extension StateMachine {
     else { return }
     var host = host
     host.status.nextTest = time
+    hosts.added.set(host, named: host.name, &output)
+  }
+
+  /// Tests an absent host for which work has arrived, because its next test may be 15 minutes away.
+  @inline(never)
+  mutating func testHost(for slot: Int32, _ output: inout ApplyOutput) {
+    guard version.follows(.workTestsHosts), case let kind = Admission.kind(of: slot, in: self),
+      !kind.isHostTest,
+      var host = kind.requirements?.selectors.compactMap(\.onlyHost).last.flatMap({
+        hosts.added[$0]
+      }),
+      host.status.awaySince != nil, let planned = host.status.nextTest,
+      case let soon = max(time, (host.status.lastTest ?? .epoch) + .seconds(10)), soon < planned
+    else { return }
+    host.status.nextTest = soon
     hosts.added.set(host, named: host.name, &output)
   }
 

@@ -40,8 +40,27 @@ extension StateMachine {
 
   /// Whether a host has left its inventory, while its machine is still known under another name.
   func isFormerName(_ host: AddedHost) -> Bool {
-    func hasLeft(_ name: String) -> Bool { !labels(ofHost: name).value(of: "import.left").isEmpty }
-    return hasLeft(host.name) && !aliases(of: host.name).allSatisfy(hasLeft)
+    hasLeftInventory(host.name) && !aliases(of: host.name).allSatisfy(hasLeftInventory)
+  }
+
+  /// A host that has left its inventory has no groups, so `NOT group.db = true` would begin to match it.
+  func hasLeftGroups(_ host: AddedHost, of selectors: [LabelSelector]) -> Bool {
+    hasLeftInventory(host.name) && !selectors.contains { $0.namedHosts.contains(host.name) }
+      && selectors.contains { TextSearch("group.", ignoresCase: false).isFound(in: $0.text) }
+  }
+
+  private func hasLeftInventory(_ name: String) -> Bool {
+    !labels(ofHost: name).value(of: "import.left").isEmpty
+  }
+
+  /// Tells a machine's new name which boot jobs have started under another one.
+  mutating func inheritBoots(_ name: String, _ output: inout ApplyOutput) {
+    guard hosts[name]?.boots.isEmpty != false,
+      let known = aliases(of: name).compactMap({ hosts[$0] }).first(where: { !$0.boots.isEmpty })
+    else { return }
+    var record = hosts[name] ?? HostRecord()
+    (record.boots, record.nextJobs, record.seen) = (known.boots, known.nextJobs, time)
+    hosts.put(record, named: name, &output)
   }
 
   /// Returns the other names of a host's machine, which are those with the same SSH address.

@@ -41,6 +41,7 @@ extension StateMachine {
     }
     return (named ?? hosts.added.all).filter { host in
       selectors.allSatisfy { $0.matches(host.identity) }
+        && !hasLeftGroups(host, of: selectors)
         && (kind.isHostTest || !hasOwnWorker(host: host.name))
         && (!isFormerName(host) || isAskedFor())
     }

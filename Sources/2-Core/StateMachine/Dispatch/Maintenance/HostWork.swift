@@ -76,7 +76,7 @@ extension StateMachine {
     return enclosingRun(parent)
   }
 
-  private func demands(of step: FlowMember, in id: RecordID) -> [HostDemand] {
+  func demands(of step: FlowMember, in id: RecordID) -> [HostDemand] {
     parentExecution(of: id).map {
       demands(of: $0.version, in: $0.queue, $0.placement, onlyStep: step.name)
     } ?? []

@@ -29,6 +29,8 @@ public struct HostRefusal: Hashable, Sendable {
     case usersWithoutSSH = 26
     /// No host that a one-off command selects allows its user. `name` is the first of them.
     case userNotAllowed = 27
+    /// The run with the id `number` has steps left that select the host `name` by its old labels.
+    case labelsInUse = 28
   }
 
   public let rule: Rule
@@ -56,7 +58,7 @@ public struct HostRefusal: Hashable, Sendable {
     case .hostOnline, .notRunning, .workerInContact: (.failedPrecondition, .fieldInvalid)
     case .hostHasAttempts: (.failedPrecondition, .executionLive)
     case .alreadyAdded: (.alreadyExists, .alreadyExists)
-    case .destinationInUse, .runInProgress: (.failedPrecondition, .executionLive)
+    case .destinationInUse, .runInProgress, .labelsInUse: (.failedPrecondition, .executionLive)
     case .usersWithoutSSH: (.invalidArgument, .fieldInvalid)
     case .hasOwnWorker, .adminOnlyKey, .keyInUse, .userNotAllowed:
       (.failedPrecondition, .fieldInvalid)

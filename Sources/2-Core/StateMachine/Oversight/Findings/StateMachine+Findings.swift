@@ -106,7 +106,7 @@ extension StateMachine {
   /// Nobody is offered the missed runs of a freeze that ends by itself. That matters for the jobs that
   /// will not run again within a day.
   private func alert(aboutRunsSkippedBy freeze: FreezeState, at now: Instant) -> Alert? {
-    guard freeze.leftOut > 0, now - freeze.end < AlertTiming.week else { return nil }
+    guard freeze.leftOut > 0, now - freeze.end < AlertTiming.week * 6 else { return nil }
     let owed = schedules.schedules.filter { schedule in
       guard let skipped = schedule.leftOut.first(where: { $0.freeze == freeze.id })?.last else {
         return false
@@ -119,7 +119,7 @@ extension StateMachine {
       separator: ", ")
     let more = owed.count > 5 ? " and \(owed.count - 5) more" : ""
     return Alert(
-      message: "The freeze has ended, and these jobs will not run again soon: \(names)\(more).",
+      message: "The freeze has skipped a run of these jobs, which run rarely: \(names)\(more).",
       nextStep:
         "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed', or "
         + "acknowledge this incident.")

@@ -68,7 +68,8 @@ extension JobHealth {
         The failure has been dismissed, deleted or repeated, and the job stays failing until a run \
         succeeds. See its runs with 'clusterctl execution list --job \(job)'.
         """
-      case .requeue where detail == "EXPIRED": "Make sure that the job has a worker, and \(again)"
+      case .requeue where detail == "EXPIRED":
+        "Make sure that the job has a worker, or gets its approval in time, and \(again)"
       case .requeue where detail == "ATTEMPT_LOST":
         "The lost attempt may have done its work. If it has not, \(again)"
       // A run without a host never had an attempt: it is a parent whose members could not run.

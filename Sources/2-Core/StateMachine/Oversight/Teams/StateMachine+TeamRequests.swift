@@ -128,8 +128,12 @@ extension StateMachine {
       request.team, field: "team", expecting: request.expectedVersion
     )
     .name
-    let own = jobs.order.filter {
-      TeamName.owning(module(ofJob: $0)) == name && !jobs[job: $0].isHidden
+    // A job that has moved to another team may still have runs of this one.
+    let own = jobs.order.filter { job in
+      TeamName.owning(module(ofJob: job)) == name && !jobs[job: job].isHidden
+        || jobs[job: job].versions.contains {
+          jobs[version: $0].live > 0 && TeamName.owning(jobs[version: $0].definition.module) == name
+        }
     }
     let declared = modules.modules.filter { TeamName.owning($0.name) == name }.flatMap(
       \.definitions)

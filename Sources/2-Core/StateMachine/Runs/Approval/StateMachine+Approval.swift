@@ -163,7 +163,11 @@ extension StateMachine {
   /// for a single run.
   func approvalItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard let old, let before = RequestRules(old)?.approval else { return [] }
-    if let after = RequestRules(new)?.approval, after.by == .admin || before.by != .admin,
+    // Another team has other approvers.
+    let keepsTeam =
+      access.teams.owner(of: old.module).map { $0 == access.teams.owner(of: new.module) } ?? true
+    if keepsTeam, let after = RequestRules(new)?.approval,
+      after.by == .admin || before.by != .admin,
       after.notSelf || !before.notSelf, after.notEditor || !before.notEditor,
       before.approvers.isEmpty
         || !after.approvers.isEmpty && after.approvers.allSatisfy(before.approvers.hasBytes(of:))

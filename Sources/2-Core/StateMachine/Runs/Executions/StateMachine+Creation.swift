@@ -154,6 +154,7 @@ extension StateMachine {
     counts.created += 1
     let slot = executions.insert(live)
     track(slot)
+    if hosts.added.soonestTest != nil { testHost(for: slot, &output) }
     if live.root != id {
       // Children do not count against the chain budget. Flows have their own limits, and a large
       // flow must not stop the listeners for its end.

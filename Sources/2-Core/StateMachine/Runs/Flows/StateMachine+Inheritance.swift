@@ -322,7 +322,8 @@ extension StateMachine {
     }
     var job = jobs[version: slot].definition.message
     if part.isCommandStep { job = job.running(step: part.step) }
-    var required = CommandNames(job.command).required
+    let names = CommandNames(job.command)
+    var required = names.required
     if job.workspace, isOutsideWorkspace(part), required.contains("CARILLON_WORKSPACE") {
       return StepProblem(FlowReason.noWorkspace)
     }
@@ -341,7 +342,30 @@ extension StateMachine {
       return StepProblem(FlowReason.outputRenamed, [offer.plainName])
     }
     // A lock must be released even if the step also prints a value that other work has not supplied.
-    return isCleanupPart(part) ? nil : unwrittenOutput(among: required, before: part)
+    if !isCleanupPart(part), let problem = unwrittenOutput(among: required, before: part) {
+      return problem
+    }
+    // A launcher's image or host may have variables of its own.
+    guard job.launcher.isEmpty, let name = names.external.intersection(required).min(),
+      let writer = possibleWriter(before: part)
+    else { return nil }
+    return StepProblem(FlowReason.outputMissing, [name, writer])
+  }
+
+  /// Returns a step whose script may have failed to write an output that a part needs. For a cleanup
+  /// step, that is failed work that it undoes.
+  private func possibleWriter(before part: FlowOptions) -> String? {
+    guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
+    else { return nil }
+    guard flow.source.kind == .steps, let definition = definition(ofFlow: part.parent) else {
+      return possibleWriter(before: flow.source.options)
+    }
+    guard definition.hasStrictOutputs else { return nil }
+    let undone = definition[step: part.step].undoes
+    return flow.members.ancestors(of: index).map { flow.members[$0] }.last { step in
+      isCleanupPart(part)
+        ? step.hasFailed && undone.contains(step.name) : step.hasCompleted && !step.hasList
+    }?.name
   }
 
   private func isOutsideWorkspace(_ part: FlowOptions) -> Bool {

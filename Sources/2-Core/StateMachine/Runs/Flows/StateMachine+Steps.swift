@@ -73,8 +73,13 @@ extension StateMachine {
       (member.reason, member.error) = (FlowReason.outputMissing, "\(name) \(writer)")
       return
     }
+    let lines = text.utf8.split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
+    // Each item of the writer may have written a list. Their number must not change the result's shape.
+    let lists = lines.compactMap { line -> [JSON]? in
+      if source.hasList, case .array(let items)? = try? JSON(parsing: line) { items } else { nil }
+    }
     var list = JSON.array(
-      text.utf8.split(separator: 0x0A).map { .string(String(decoding: $0, as: UTF8.self)) }
+      lists.count == lines.count ? Array(lists.joined()) : lines.map(JSON.string)
     ).encoded
     if case .array? = try? JSON(parsing: text) { list = text }
     setList(of: &member, at: [], in: Bytes(list.utf8))

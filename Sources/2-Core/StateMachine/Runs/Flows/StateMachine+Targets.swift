@@ -161,6 +161,7 @@ extension StateMachine {
         .allSatisfy { worker in requirements.selectors.allSatisfy { $0.matches(worker) } }
         && (permits(JobEffect(.host, host.name), in: kind.module)
           || requirements.selectors.contains { $0.namedHosts.contains(host.name) })
+        && !hasLeftGroups(host, of: requirements.selectors)
         && isUnsuitable(host.name, kind, version: search.version)
     }
   }

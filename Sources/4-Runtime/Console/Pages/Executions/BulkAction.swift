@@ -77,7 +77,13 @@ enum BulkAction: String, CaseIterable, Sendable {
       else {
         return summary(total, parts)
       }
-      let jobs = await byJob(newest.executions.requeuedByJob, context)
+      var jobs = await byJob(newest.executions.requeuedByJob, context)
+      if case let omitted = newest.runsOfMatchingParts, !omitted.isEmpty {
+        let links = HTML(omitted.map { .execution($0) }, separator: ", ")
+        let advice = "To run them again, tick their parts in the list."
+        jobs += .callout(
+          .warning, "These runs are skipped, because only a part matches: \(links). \(advice)")
+      }
       let scope: HTML = newest.nextPageToken.isEmpty ? "" : "<p>Among the newest 100 matches:</p>"
       guard let flows = newest.requeuedFlows else { return summary(total, parts) + scope + jobs }
       let plans = try? await context.requeuePreview(request(flows, values), skipsRequeued: true)
@@ -101,8 +107,13 @@ enum BulkAction: String, CaseIterable, Sendable {
       if let one = try await context.executionIfStored(id) { found.append(one) }
     }
     let missing = ids.count - found.count
+    for (index, part) in found.enumerated().reversed() where self == .requeue && !part.run.isEmpty {
+      guard !found.contains(where: { $0.id == part.run }) else { continue }
+      if let run = try await context.executionIfStored(part.run) { found[index] = run }
+    }
+    let runs = Set(ids + found.map(\.id))
     // A run stands for its parts. Naming them too would kill a cleanup step, or fail the rerun.
-    found.removeAll { self != .discard && (ids.contains($0.parent) || ids.contains($0.run)) }
+    found.removeAll { self != .discard && (runs.contains($0.parent) || runs.contains($0.run)) }
     var form = form(self == .requeue ? [SeenReruns.field(found)] : [], context, back: .executions)
     let chosen = found.filter { !leavesOut($0.state, form.values) }
     // The node skips executions that it cannot cancel or dismiss, and a resubmitted form must send

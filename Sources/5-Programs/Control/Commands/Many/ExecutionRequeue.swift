@@ -119,7 +119,7 @@ struct ExecutionRequeue: ClusterCommand {
           "the cluster did not say whether the operation started: see 'clusterctl operation list'",
           status: .software)
       }
-      if validateOnly, operation.total > 0 {
+      if validateOnly {
         try? await printPlans(matching: selection?.filter ?? "", on: cluster)
       }
       return operation
@@ -129,6 +129,12 @@ struct ExecutionRequeue: ClusterCommand {
   private func printPlans(matching filter: String, on cluster: Cluster) async throws {
     var page: ListExecutionsResponse = try await cluster.read(
       Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 100, filter: filter))
+    if case let omitted = page.runsOfMatchingParts, !omitted.isEmpty {
+      let ids = omitted.joined(separator: " ")
+      Terminal.warn([
+        "these runs are skipped, because only a part matches, so requeue them by ID: \(ids)"
+      ])
+    }
     if failedOnly {
       // Only the node knows whether a completed flow has a failed part.
       let ids = page.executions.requeuedByJob.joined().map(\.id)
