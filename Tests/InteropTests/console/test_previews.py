@@ -131,7 +131,7 @@ class Previews(ConsoleTest):
         said = self.said_by("execution", "requeue", "--filter", f"parent = {run}", "--dry-run")
         self.assertIn(f"by ID: {run}", said)
         [part] = self.site.executions(f"parent = {run}")
-        self.open(f"/executions/-/requeue/ticked?id={part['id']}")
+        self.open(f"/executions/-/requeue/ticked?id.{part['id']}=on")
         self.press("Run executions again")
         eventually("the rerun", lambda: self.site.get(f"/executions/{run}").get("requeuedAs"))
 

@@ -136,7 +136,7 @@ class Executions(ListTest):
         self.press("Run executions again")
         self.sees("Queued", "1 of 1")
         self.press("See how they end")
-        self.sees("1 execution")
+        expect(self.main.locator("tbody tr")).to_have_count(1)
         self.assertEqual(requeued(), [first, second])
 
     def test_an_empty_filter_requeues_nothing(self):

@@ -96,7 +96,8 @@ class Approvals(Case):
         self.admin(f"access revoke {lead}")
         self.assertIn("only admins", self.admin("team get audit"))
         ops(f"execution approve {run}", status=INVALID)
-        self.admin("team update audit --approvers ''")
+        for flag in "--approvers", "--remove-approvers":
+            self.admin(f"team update audit {flag} {lead}")
         ops(f"execution approve {run}")
 
     def test_a_teams_role_does_not_pretend_to_replace_a_wider_one(self):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import contextvars
 import gc
 import os
@@ -10,6 +11,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 
 from .._nodes import logger
 
@@ -70,7 +72,10 @@ def skip_threads_at_exit() -> None:
     """
 
     def watch() -> None:
-        threading.main_thread().join()
+        # Executors refuse work once the interpreter has begun to wait for their threads.
+        with contextlib.suppress(RuntimeError), ThreadPoolExecutor(1) as probe:
+            while True:
+                probe.submit(time.sleep, 0.1).result()
         time.sleep(_MAX_EXIT_SECONDS)
         logger.warning("exiting, because a handler is still running after the drain time")
         os._exit(0)
