@@ -80,11 +80,9 @@ extension StateMachine {
     let slot = member.rule.isCommand ? nil : version(ofPart: member.job, in: run)
     let job = slot.map { jobs[version: $0].definition.message }
     let command = job?.command ?? step.command
-    var variables =
-      job?.environment
-      ?? definition?.environment.filter {
-        TextSearch($0.key, ignoresCase: false).isFound(in: command)
-      } ?? []
+    let shared = job == nil ? definition?.environment ?? [] : []
+    let used = shared.isEmpty ? [] : CommandNames(command).required
+    var variables = job?.environment ?? shared.filter { used.contains($0.key) }
     variables.override(with: step.environment)
     return command.isEmpty ? 0 : StepTrace.hash(variables, with: command)
   }
