@@ -4,12 +4,13 @@
 # This shell keeps the pipes and the outputs open as its descriptors 4 to 6, because systemd may clear /dev/shm
 # when the user logs out of another session.
 
-# USR1 makes this process send the reports at once.
+# USR1 makes this process send the reports at once. The trap ends the pause, because `wait` misses a signal that
+# arrives just before it.
 watch_reports() {
-  trap : USR1
+  trap 'kill -s KILL $!' USR1
   exec >/dev/null 3<&- 7>&-
   while kill -0 $$; do
-    await_next_reports false
+    await_next_reports is_interrupted
     send_live_reports
   done
 }

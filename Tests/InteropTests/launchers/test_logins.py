@@ -109,8 +109,6 @@ class Reports(unittest.TestCase):
         attempt = ssh(command, SSHServer(f"SetEnv={path}"))
         call = attempt.run()
         attempt.asleep()
-        # A signal just before the pause would take effect only after it.
-        eventually("the pause", lambda: "/bin/sleep 600" in servers.command_lines().values())
         call.signal(signal.SIGTERM)
         for text in "a=1\n", "a=2\n", "a=3\n":
             eventually(text, lambda text=text: call.read("outputs") == text)
