@@ -31,6 +31,15 @@ EXITS = {
             async for one in client.consume(name, prefetch=9): break
     \nasyncio.run(main())""": 0,
 }
+POOL = """
+import sys, time, carillon
+from concurrent.futures import ThreadPoolExecutor
+runner = carillon.ConsumerRunner(drain_time=0)
+@runner.handler(sys.argv[1])
+def pool(_):
+    ThreadPoolExecutor().submit(lambda: print("started", flush=True) or time.sleep(600)).result()
+runner.run()
+"""
 
 
 class ConsumerCase(Case):
@@ -178,3 +187,10 @@ class Runners(ConsumerCase):
             self.start(lambda _: self.runner.stop(0.2) or asyncio.sleep(600)).result(60)
             eventually("the cancellation", lambda: "interrupted" in str(logs.output))
         self.assertEqual(self.state().in_flight, 1)
+
+    def test_the_threads_of_an_abandoned_handler_do_not_outlive_a_signal(self):
+        self.fill(0)
+        runner = self.spawn(sys.executable, "-c", POOL, self.name, stdout=subprocess.PIPE)
+        self.assertEqual(runner.stdout.read(8), "started\n")
+        runner.terminate()
+        self.assertEqual(runner.wait(30), 0)

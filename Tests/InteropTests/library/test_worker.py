@@ -199,6 +199,20 @@ class Handlers(Case):
             self.assertEqual(api.Attempt.Outcome.Name(found.attempts[0].outcome), outcome)
             self.assertGreater(found.waiting.until_time.seconds - found.create_time.seconds, 590)
 
+    def test_a_snooze_warns_that_it_drops_the_follow_ups(self):
+        def drop(context):
+            context.enqueue("drop")
+            context.snooze(600)
+            return context.payload and throw(OSError())
+
+        self.work({"drop": drop})
+        for throws in False, True:
+            id = self.begin("drop", throws)
+            eventually(
+                "the warning",
+                lambda id=id: "follow-ups are dropped" in self.cluster.ctl("execution", "logs", id),
+            )
+
     def test_an_unusable_result_is_not_retried(self):
         cases = {
             "1 MiB": lambda c: "x" * (2 << 20),

@@ -20,7 +20,7 @@ from ._reader import MAX_TIME, Reader, stop_all
 from ._service import Service
 from ._values import Delivery, Seconds, to_seconds
 from ._work.coroutines import Coroutines
-from ._work.threads import Threads
+from ._work.threads import Threads, skip_threads_at_exit
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -161,6 +161,9 @@ class ConsumerRunner(Service[Delivery]):
                 reader.close()
         if failures:
             raise failures[0]
+        with self._calls_lock:
+            if self._was_signalled and not all(one.ended.is_set() for one in self._calls.values()):
+                skip_threads_at_exit()
 
     @contextlib.contextmanager
     def _claim(self, delivery: Delivery) -> Iterator[_Call]:

@@ -59,10 +59,7 @@ class Outcome {
     // The handler has done its work, which a retry would repeat.
     const reject = (/** @type {string} */ error, reason = "RESULT_TOO_LARGE") =>
       failure("FAILED", this.masker.text(error), reason, { final: true });
-    if (this.next.snooze || this.next.hold) {
-      if (this.#size > 0) warn("the attempt was snoozed, so its events and follow-ups are dropped");
-      return this.#snoozed();
-    }
+    if (this.next.snooze || this.next.hold) return this.#snoozed(warn);
     try {
       const [result, contentType] = this.#result(value, warn);
       const size = result?.length ?? 0;
@@ -78,14 +75,16 @@ class Outcome {
     }
   }
 
-  /** @param {string} error */
-  threw(error) {
+  /** @param {string} error @param {(text: string) => void} warn */
+  threw(error, warn) {
     this.#hasEnded = true;
-    if (this.next.snooze || this.next.hold) return this.#snoozed();
+    if (this.next.snooze || this.next.hold) return this.#snoozed(warn);
     return failure("FAILED", this.masker.text(error), "", this.next);
   }
 
-  #snoozed() {
+  /** @param {(text: string) => void} warn */
+  #snoozed(warn) {
+    if (this.#size > 0) warn("the attempt was snoozed, so its events and follow-ups are dropped");
     return failure("SNOOZED", "the handler asked to be run again later", "SNOOZED", this.next);
   }
 

@@ -119,7 +119,7 @@ class Worker extends Service {
     } catch (error) {
       const { message, details } = describe(error);
       output.write(`${details}\n`, "STDERR");
-      report = outcome.threw(message);
+      report = outcome.threw(message, warn);
     }
     output.close(signal.aborted);
     const wasAborted = this.hasHooks ? signal.aborted : call.wasAborted;
