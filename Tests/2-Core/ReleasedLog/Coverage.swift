@@ -74,6 +74,7 @@ public struct Coverage: Sendable {
     case .rename(let obstacle, _, _): "rename.\(obstacle)"
     case .revision(let refusal): "revision.\(refusal.rule)"
     case .secret(let refusal): "secret.\(refusal.rule)"
+    case .team(let refusal): "team.\(refusal.rule)"
     default: Mirror(reflecting: refusal).children.first?.label ?? "\(refusal)"
     }
   }

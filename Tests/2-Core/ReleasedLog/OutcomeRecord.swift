@@ -91,6 +91,9 @@ public enum OutcomeRecord {
     case .forgetHost: ForgetHostResponse.rules
     case .releaseDeliveries: ReleaseDeliveriesResponse.rules
     case .extendDeliveries: ExtendDeliveriesResponse.rules
+    case .createTeam, .updateTeam: Team.rules
+    case .assignHost: AssignHostResponse.rules
+    case .reportRun: ReportRunResponse.rules
     default: nil
     }
   }

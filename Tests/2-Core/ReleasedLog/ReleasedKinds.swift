@@ -30,6 +30,8 @@ public enum ReleasedKinds {
       450...450, 460...460, 470...470,
     ])
 
+  public static let version12 = version11 + kinds([271...271, 480...484, 490...490])
+
   /// The kinds of records that apply writes under version 9.
   public static let recordsOfVersion9: [Keys.Kind] = {
     let numbers: [ClosedRange<UInt8>] = [
@@ -46,6 +48,9 @@ public enum ReleasedKinds {
     recordsOfVersion10
     + [0x02, 0x35, 0x37, 0x3C, 0x3D, 0x3E, 0x43, 0x4E, 0x54, 0x58, 0x9A, 0x9B, 0x9C, 0xC2]
     .compactMap { Keys.Kind(rawValue: $0) }
+
+  public static let recordsOfVersion12 =
+    recordsOfVersion11 + [0x55, 0x56, 0x5E].compactMap { Keys.Kind(rawValue: $0) }
 
   private static func kinds(_ numbers: [ClosedRange<UInt16>]) -> [CommandKind] {
     numbers.joined().compactMap { CommandKind(rawValue: $0) }
