@@ -19,7 +19,10 @@ extension Leader {
     users: ["*"])
 
   @discardableResult
-  mutating func worker(on host: String, rack: String = "a", boot: String = "") -> RecordID {
+  mutating func worker(
+    on host: String, rack: String = "a", boot: String = "",
+    _ change: (inout Hello) -> Void = { _ in }
+  ) -> RecordID {
     var hello = Hello(name: host, capacity: 50, labels: [Label("rack", rack)], anyHandler: true)
     hello.host = host
     hello.handlers = [HandlerName(name: "run", version: "1.2")]
@@ -33,6 +36,7 @@ extension Leader {
     hello.capabilities?.features += workerFeatures
     hello.capabilities?.bootId = boot
     hello.capabilities?.bootTime = boot.isEmpty ? nil : clock
+    change(&hello)
     return open(hello)
   }
 

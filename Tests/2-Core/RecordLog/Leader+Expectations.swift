@@ -34,6 +34,27 @@ extension Leader {
   mutating func check(_ condition: Bool, file: String = #fileID, line: UInt = #line) {
     if !condition { unexpected.append("\(file):\(line): the condition does not hold") }
   }
+
+  mutating func check<Value: Equatable>(
+    _ found: Value, is expected: Value, file: String = #fileID, line: UInt = #line
+  ) {
+    if found != expected { unexpected.append("\(file):\(line): \(found) is not \(expected)") }
+  }
+
+  /// Checks a value that machine version 12 has changed.
+  mutating func check<Value: Equatable>(
+    _ found: Value, at11 old: Value, at12 new: Value, file: String = #fileID, line: UInt = #line
+  ) {
+    check(found, is: isVersion12 ? new : old, file: file, line: line)
+  }
+
+  /// Sends a request that machine version 12 decides differently. A nil rule means that it is accepted.
+  mutating func expect(
+    at11 old: String?, at12 new: String?, _ kind: CommandKind, _ message: some WireMessage,
+    file: String = #fileID, line: UInt = #line
+  ) {
+    expect(isVersion12 ? new : old, kind, bytes: message.encoded(), file: file, line: line)
+  }
 }
 
 extension CommandOutcome {

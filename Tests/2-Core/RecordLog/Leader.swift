@@ -24,6 +24,7 @@ struct Leader {
   var machine: StateMachine { recording.machine }
   /// Whether the frozen code of versions 1 and 2 applies the commands.
   var isVersion2: Bool { machine.version <= 2 }
+  var isVersion12: Bool { machine.version >= .v12 }
 
   // MARK: Entries
 
@@ -156,7 +157,8 @@ struct Leader {
       case ...8: "0.2.0"
       case 9: "0.3.0"
       case 10: "0.4.0"
-      default: "0.5.0"
+      case 11: "0.5.0"
+      default: "0.6.0"
       }
     return Command(
       CommandHeader(.raiseVersion, principal: release),

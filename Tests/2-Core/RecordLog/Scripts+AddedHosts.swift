@@ -52,7 +52,7 @@ extension Scripts {
       "host.adminOnlyKey": { $0.connection?.secret = "reserved" },
       "host.hasOwnWorker": { $0.host = "h1" },
     ]
-    for (rule, change) in refused {
+    for (rule, change) in refused where rule != "host.hasOwnWorker" || !leader.isVersion12 {
       var request = sshHost("db")
       change(&request)
       leader.expect(rule, .addHost, request)

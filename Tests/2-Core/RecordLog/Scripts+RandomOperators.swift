@@ -4,7 +4,7 @@ import Units
 
 /// Random logs that add the features of machine version 11 to those of earlier versions.
 extension Scripts {
-  private static let featuresOfVersion11: [Change<Job>] = [
+  static let featuresOfVersion11: [Change<Job>] = [
     { ($0.handler, $0.steps) = ("", conditionalSteps) },
     { ($0.handler, $0.steps, $0.workspace) = ("", conditionalSteps, true) },
     { ($0.handler, $0.command, $0.placement) = ("", "true", Placement(required: "rack = far")) },
@@ -36,7 +36,7 @@ extension Scripts {
 }
 
 extension Scripts.FeatureMix {
-  fileprivate mutating func operatorStep(_ leader: inout Leader) {
+  mutating func operatorStep(_ leader: inout Leader) {
     let (host, job) = ("h\(random.below(4))", "f\(random.below(4))")
     let until = leader.clock + .minutes(2)
     switch random.below(14) {

@@ -14,8 +14,8 @@ extension Scripts {
 
   private static let cleanupSteps: Set = ["undo", "tidy", "remove", "last", "unlock"]
 
-  /// Starts the runs, raises the version to 11 if necessary, ends the runs, and requeues them.
-  static func runs(_ leader: inout Leader, _ ending: RunEnding) {
+  /// Starts the runs, raises the version if necessary, ends the runs, and requeues them.
+  static func runs(_ leader: inout Leader, _ ending: RunEnding, at version: UInt32 = 11) {
     runJobs(&leader)
     var ids = [.success, .failure].contains(ending) ? requeuedRuns(&leader) : []
     ids += startRuns(&leader, ending)
@@ -31,7 +31,7 @@ extension Scripts {
     }
     if ending == .failure || ending == .success { leader.enqueue("script") }
     leader.check(leader.running.count > 10)
-    leader.raiseVersion(to: 11)
+    leader.raiseVersion(to: version)
     leader.send(.deleteSecret, DeleteSecretRequest(secret: "step"))
     // A child that is added now follows the rules of its parent.
     if let parent = ids.first(where: { leader.execution($0).job == "a" }) {

@@ -52,7 +52,7 @@ extension Scripts {
     current("random", [{ operatorRandom(&$0, seed: 11, steps: 600) }]),
     current("random-with-roles", [roles, { operatorRandom(&$0, seed: 21, steps: 200) }]),
     current("random-from-10", at: 10, [{ operatorRandom(&$0, seed: 31, steps: 600) }]),
-    current("upgrade-from-10", at: 10, [upgradeWithOpenAlerts]),
+    current("upgrade-from-10", at: 10, [{ upgradeWithOpenAlerts(&$0, to: 11) }]),
     Script(name: "upgrade-from-8") { upgrade(&$0, from: 8, to: 11, steps: 40) },
     Script(name: "upgrade-from-2") { upgrade(&$0, from: 2, to: 11, steps: 40) },
   ]
@@ -71,7 +71,7 @@ extension Scripts {
 
   /// Raises the version in the middle of an entry, with open and lapsed alerts of each kind,
   /// undelivered notifications, a request to skip a run, and a stored refusal.
-  private static func upgradeWithOpenAlerts(_ leader: inout Leader) {
+  static func upgradeWithOpenAlerts(_ leader: inout Leader, to version: UInt32) {
     watchedJobs(&leader)
     flowJobs(&leader)
     for name in ["lapsed", "plain"] {
@@ -105,7 +105,7 @@ extension Scripts {
       Leader.command(.enqueue, EnqueueRequest(job: $0).encoded(), key: $0)
     }
     let later = Leader.command(.enqueue, keyed[1].body, key: "later")
-    leader.apply(keyed + [Leader.raise(to: 11)] + keyed + [later, later])
+    leader.apply(keyed + [Leader.raise(to: version)] + keyed + [later, later])
     leader.pass(.seconds(30))
     leader.check(leader.incidents.count >= 5)
     leader.notify()

@@ -17,7 +17,7 @@ enum Scripts {
   /// The scripts of each release. Its logs are in a folder of that name, except those of 0.1.0.
   static let byRelease = [
     "0.1.0": version2, "0.2.0": version8, "0.3.0": version9, "0.4.0": version10,
-    "0.5.0": version11,
+    "0.5.0": version11, "0.6.0": version12,
   ]
 
   private static let version2 = [
@@ -82,6 +82,7 @@ enum Scripts {
     if leader.machine.version >= .v9 { known = ReleasedKinds.version9 }
     if leader.machine.version >= .v10 { known = ReleasedKinds.version10 }
     if leader.machine.version >= .v11 { known = ReleasedKinds.version11 }
+    if leader.machine.version >= .v12 { known = ReleasedKinds.version12 }
     for kind in known where ![.tick, .claimSession, .endSilence].contains(kind) {
       leader.expectRefused(kind, bytes: [0xFF])
     }
