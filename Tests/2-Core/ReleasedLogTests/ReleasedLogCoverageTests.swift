@@ -44,6 +44,13 @@ import Units
     "flow.outputsTooLarge": "it takes megabytes of outputs in one flow",
   ]
 
+  /// Further rules that no log has under version 12.
+  static let unrecordedAt12 = [
+    "host.hasOwnWorker": "from version 12 on, a host that has a worker can be added",
+    "quota.team": "it takes 500 teams, and each of them copies the table",
+    "signIn.groupsMissing": "the leader gives it before it proposes the exchange",
+  ]
+
   /// Rules that take a large log. Only the logs of 0.2.0 have them.
   static let recordedAt8Only = [
     "quota.bundle", "quota.member", "quota.module", "quota.queue",
@@ -118,6 +125,22 @@ import Units
     return try rulesOfVersion10().union(all.map(Coverage.rule))
   }
 
+  static func rulesOfVersion12() throws -> Set<String> {
+    var all = try refusals([144...144, 213...214])
+    all += [.quota(.team, count: 0), .signIn(.groupsMissing)]
+    let groups: [(UInt64, ClosedRange<UInt8>)] = [(190, 44...46), (192, 48...50), (195, 26...28)]
+    for (number, rules) in groups {
+      for rule in rules { all += try refusals([number...number], filledWith: rule) }
+    }
+    let teamRules: ClosedRange<UInt8> = 1...10
+    all += teamRules.compactMap { TeamRefusal.Rule(rawValue: $0) }.map { .team(TeamRefusal($0)) }
+    let launchRules: ClosedRange<UInt8> = 64...67
+    all += launchRules.compactMap { LaunchRule(rawValue: $0) }.map {
+      .badLaunch("", rule: $0, text: "")
+    }
+    return try rulesOfVersion11().union(all.map(Coverage.rule))
+  }
+
   /// Returns nil if a log gives other results. Its replay stops there, so the counts are incomplete.
   private func replay(_ names: [String]) throws -> Coverage? {
     var coverage = Coverage()
@@ -186,6 +209,23 @@ import Units
 
     #expect(ReleasedKinds.recordsOfVersion11.count == 103)
     expect(counts, records: ReleasedKinds.recordsOfVersion11, events: 60)
+  }
+
+  @Test func logsOfVersion12GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
+    guard let coverage = try replay(RecordedLogs.names(of: "0.6.0")) else { return }
+    #expect(coverage.versions.keys.sorted() == [2, 8, 10, 11, 12])
+    let counts = try #require(coverage.versions[12])
+    #expect(ReleasedKinds.version12.count == 150)
+    let unrecorded = [
+      Self.unrecordedAt8, Self.unrecordedAt9, Self.unrecordedAt10, Self.unrecordedAt11,
+      Self.unrecordedAt12,
+    ].flatMap(\.keys)
+    expect(
+      counts, kinds: ReleasedKinds.version12, rules: try Self.rulesOfVersion12(),
+      except: Self.recordedAt8Only + unrecorded)
+
+    #expect(ReleasedKinds.recordsOfVersion12.count == 106)
+    expect(counts, records: ReleasedKinds.recordsOfVersion12, events: 60)
   }
 
   /// - Parameter events: the number of runtime events that the release has.

@@ -15,7 +15,8 @@ import Units
   }
 
   @Test func releasedLogsAreFound() {
-    for (release, count) in ["0.1.0": 8, "0.2.0": 8, "0.3.0": 15, "0.4.0": 23, "0.5.0": 47] {
+    let counts = ["0.1.0": 8, "0.2.0": 8, "0.3.0": 15, "0.4.0": 23, "0.5.0": 47, "0.6.0": 65]
+    for (release, count) in counts {
       #expect(RecordedLogs.names(of: release).count == count, "release \(release)")
     }
   }
@@ -47,10 +48,10 @@ import Units
     }
   }
 
-  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0 to 0.5.0.
+  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0 to 0.6.0.
   @Test(
     arguments: Set(RecordedLogs.names).subtracting(
-      ["0.2.0", "0.3.0", "0.4.0", "0.5.0"].flatMap(RecordedLogs.names(of:))
+      ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"].flatMap(RecordedLogs.names(of:))
     ).sorted())
   func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
     var coverage = Coverage()
