@@ -140,11 +140,21 @@ import Units
     #expect(hosts.warnings.map { $0.prefix(16) } == ["old: not in this"])
   }
 
+  @Test(arguments: [false, true])
+  func skippedHostFollowsItsGroupsAndKeepsItsConnection(isAddedByHand: Bool) throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web:old")
+    if isAddedByHand { hosts.stored["b"]?.labels = [] }
+    try hosts.load("a:web b:db:{{address}}")
+    #expect(hosts.summary == "a@i:web b@i:db")
+    #expect(hosts.stored["b"]?.connection?.options["host"] == "old")
+  }
+
   @Test func hostWithTooManyGroupsIsSkippedAndStays() throws {
     var hosts = Hosts()
     try hosts.load("a:web b:web")
     try hosts.load("a:web --prune b:" + (1...63).map { "g\($0)" }.joined(separator: ","))
-    #expect(hosts.summary == "a@i:web b@i:web")
+    #expect(hosts.summary == "a@i:web b@i:")
     #expect(hosts.warnings.map { $0.prefix(10) } == ["b: skipped"])
   }
 

@@ -29,9 +29,13 @@ struct ImportPlan {
     let source = try Self.source(of: inventory, file: file, named: named, among: stored)
     self.source = source
     let template = Self.template(for: source, among: stored)
+    var skipped = inventory.skipped
     for entry in inventory.hosts {
       let old = stored[entry.name]
-      guard let host = try definition(of: entry, over: old ?? template, flags) else { continue }
+      guard let host = try definition(of: entry, over: old ?? template, flags) else {
+        skipped.append((entry.name, Array(AddHostRequest(labels: entry.labels).groups)))
+        continue
+      }
       if let old, !old.source.isEmpty {
         let lost = old.groups.subtracting(host.groups)
         let others = members[old.source] ?? []
@@ -56,10 +60,15 @@ struct ImportPlan {
       }
       hosts.append(host)
     }
-    for (name, groups) in inventory.skipped {
-      guard var host = stored[name], host.source == source, !host.groups.isSubset(of: groups)
+    // Only the connection is in doubt. With its old groups, the host would escape an exclusion.
+    for (name, groups) in skipped {
+      guard var host = stored[name], ["", source].contains(host.source), host.groups != Set(groups)
       else { continue }
-      host.labels = host.labels.setting(host.groups.subtracting(groups).map { Label($0, "") })
+      let stale = host.groups.union([Self.leftKey]).map { Label($0, "") }
+      host.labels = host.labels.setting(stale + [Label(Self.sourceKey, source)])
+      if host.labels.count + groups.count <= Self.maxLabels {
+        host.labels = host.labels.setting(groups.sorted().map { Label($0, "true") })
+      }
       hosts.append(host)
     }
     let missing = members.mapValues { $0.filter { !inventory.names.contains($0.host) } }
