@@ -53,12 +53,16 @@ extension RequeuePlan {
           + "to repeat a step, name it in \(option)"
           + (reason == .keptWithOldInputs ? ", or set repeatOnChange" : ""))
     }
-    let later = parts.drop { $0.reason != .undone }
-    let kept = later.filter { $0.reason == .kept }.map(\.path)
-    if let undone = later.first, !kept.isEmpty {
+    for (index, undone) in parts.enumerated() where undone.reason == .undone {
+      let kept = parts[index...].filter {
+        ($0.reason == .kept || $0.reason == .inputsMayChange) && $0.flow == undone.flow
+      }
+      if kept.isEmpty { continue }
+      let verb = kept.contains { $0.reason == .inputsMayChange } ? "may be" : "is"
       warnings.append(
-        "'\(undone.path)' was undone, but \(list(kept)) is kept: if the cleanup has removed "
-          + "that work too, name it in \(option), and in the cleanup step's undoes")
+        "'\(undone.path)' was undone, but \(list(kept.map(\.path))) \(verb) kept: if that work "
+          + "is gone or out of date, name it in \(option), and in the cleanup step's undoes")
+      break
     }
     if approvals.isEmpty { return warnings }
     return warnings + [
@@ -102,6 +106,7 @@ extension RequeuePlan.Part {
       + (condition.isEmpty ? [] : ["only if \(condition)"])
   }
 
+  fileprivate var flow: [Substring] { path.split(separator: "/").dropLast() }
   fileprivate var depth: Int { path.count { $0 == "/" } }
 
   /// Whether a path in a request, which may omit hosts and items, includes this part.

@@ -43,6 +43,18 @@ import Testing
     #expect(warnings.map { $0.contains(warning ?? "") } == (warning == nil ? [] : [true]))
   }
 
+  @Test(
+    arguments: [
+      ("a/#1/load", .kept, true), ("a/#1/load", .inputsMayChange, true), ("a/#2", .kept, false),
+      ("a/#1/load", .follows, false),
+    ] as [(String, RequeuePlan.Reason, Bool)])
+  func planWarnsOfKeptWorkAfterUndoneWork(path: String, reason: RequeuePlan.Reason, warns: Bool) {
+    let plan = RequeuePlan(parts: [
+      .init(path: "a/#1/stage", runs: true, reason: .undone), .init(path: path, reason: reason),
+    ])
+    #expect(plan.warnings(doneSteps: [], from: "--from").count == (warns ? 1 : 0))
+  }
+
   @Test func planWarnsOnceAboutStaleResultsAndApprovals() {
     let stale = (1...7).map { RequeuePlan.Part(path: "h\($0)/a", reason: .keptWithOldInputs) }
     let plan = RequeuePlan(
