@@ -30,7 +30,10 @@ public struct CommandNames: Hashable, Sendable {
       }
       required.formUnion(used)
       if used.contains(output), !begins(with: "echo", "printf") { redirectsGroup = true }
-      if begins(with: ".", "source", "eval") { isOpaque = true }
+      // What is left of `export $(cat FILE)` begins with `$`.
+      if begins(with: ".", "source", "eval", "$") || first.first == UInt8(ascii: "`") {
+        isOpaque = true
+      }
       if let name = Self.name(in: first, before: "=") { optional.insert(name) }
       if begins(with: "read", "for") {
         let names = begins(with: "for") ? words.prefix(1) : words

@@ -283,7 +283,7 @@ import Units
       ("rm -r /data/$part", false), ("rm -r \"/data/${part}\"", false),
       ("rm -r /data/${part:-none}", true),
       ("jq '1 as $part | $part'", true), (". ./env; echo $part", true),
-      ("IFS= read -r part; echo $part", true),
+      ("IFS= read -r part; echo $part", true), ("export $(cat env); echo $part", true),
       ("echo $PART $1 $no_proxy", true), ("echo \"$(awk \"a\" '{print $part}')\"", true),
     ], ["use:mk", "use when=always undoes=mk"])
   mutating func aStepDoesNotRunWithoutTheOutputOfAScript(
@@ -307,6 +307,41 @@ import Units
     bench.outputs = ["create": "id=1"]
     _ = try bench.start()
     #expect(try bench.run() == "create drop")
+  }
+
+  @Test(
+    arguments: ["[]", "[1]", "[1,2]"],
+    [
+      ["first", "each:first for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"],
+      ["each=sub"],
+    ])
+  mutating func itemsWithoutAValueHideAnEarlierOne(list: String, steps: [String]) throws {
+    try bench.define(
+      "sub", ["first", "each:first for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"])
+    try bench.define("f", steps + ["use:each input.copy=outputs.each.files -- load $files"])
+    bench.outputs = ["first": "files=all"]
+    let id = try bench.start(#"{"l":\#(list)}"#)
+    try bench.run()
+    #expect([bench.values("use"), bench.end(id)] == ["copy= files=", "completed"])
+  }
+
+  @Test(arguments: [
+    ("use:each -- echo $rows", "first use"), ("use:each input.n=outputs.each.rows", "first use"),
+    (#"use:each condition="outputs.each.rows:1""#, "first"),
+  ])
+  mutating func anEmptyListFailsNoLaterStep(step: String, steps: String) throws {
+    try bench.define("f", ["first", "each:first for-each=/payload/l -- ./script", step])
+    let id = try bench.start(#"{"l":[]}"#)
+    #expect(try [bench.run(), bench.end(id)] == [steps, "completed"])
+  }
+
+  @Test mutating func linesWithObjectsAreObjects() throws {
+    try bench.define(
+      "f", ["list for-each=/payload/l", "use for-each=/outputs/list/row input.n=item.number"])
+    bench.outputs = ["list": #"row={"number":ITEM}"#]
+    _ = try bench.start(#"{"l":[1,2]}"#)
+    try bench.run()
+    #expect(bench.values("use").contains("n=1") && bench.values("use").contains("n=2"))
   }
 
   @Test(arguments: [("[1]", 2), ("[1,2]", 4)])

@@ -167,8 +167,11 @@ extension Rendering {
       return waiting(pausedBy: machine.executions[paused].job, machine)
     }
     if flow.source.isHostRun, machine.isHostAway(of: live.id) {
-      let detail = "host '\(flow.source.options.host)' has no worker that can run the steps"
-      return Waiting(reason: .noWorker, detail: detail)
+      let host = flow.source.options.targetHost
+      let why =
+        machine.hosts.maintenance[host] == nil
+        ? "has no worker that can run the steps" : "is in maintenance"
+      return Waiting(reason: .noWorker, detail: "host '\(host)' \(why)")
     }
     if !machine.hasBegunFlow(live.id), flow.source.kind != .children,
       let reason = machine.waitReasonByRules(ofFlow: slot)

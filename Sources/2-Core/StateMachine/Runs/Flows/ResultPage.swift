@@ -62,7 +62,7 @@ struct ResultPage: Sendable, Hashable {
         return
       }
       // A step with an empty list has no items from which a worker could build its result.
-      let isEmptyList = member.hasList && member.hasCompleted && member.inner.isEmpty
+      let isEmptyList = member.hadEmptyList
       items.append(
         ChildResult(
           execution: Rendering.text(member.execution), job: member.job,

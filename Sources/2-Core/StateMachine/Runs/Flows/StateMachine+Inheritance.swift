@@ -80,7 +80,15 @@ extension StateMachine {
       scope.item = part.item
       found += inputs.map { input in
         // An optional parameter without a value is empty, as its variable is.
-        let value = scope.value(of: input.source) ?? (input.source.field == .params ? .null : nil)
+        let isBlank =
+          input.source.field == .params
+          || input.source.field == .outputs
+            && flow.members.contains {
+              $0.name == input.source.step
+                && blankOutputs(of: $0, definition, part.parent).contains(
+                  input.source.path.key(at: 1))
+            }
+        let value = scope.value(of: input.source) ?? (isBlank ? .null : nil)
         return Offer(
           origin: .input, name: input.name, value: value, isOwn: part.isCommandStep && isOwn,
           problem: StepProblem(
@@ -90,7 +98,7 @@ extension StateMachine {
     }
     if source.kind == .steps, let definition {
       found += missingOutputs(before: index, in: flow.members, definition, run: part.parent)
-      let outputs = outputs(before: index, in: flow.members, definition, job: job, hiding: subFlows)
+      let outputs = outputs(before: index, in: part.parent, definition, job: job, hiding: subFlows)
       (found, last) = (found + outputs.filter { !$0.isLast }, outputs.filter(\.isLast))
       if let declared, readsRun || inherits, let values = declared.values(in: source.payload) {
         found += declared.all.compactMap { one in
@@ -113,9 +121,10 @@ extension StateMachine {
   /// - Parameter hidden: the sub-flows around the receiver. What their earlier runs have returned would
   ///   pass for the outputs of this run's steps.
   private func outputs(
-    before index: Int, in members: [FlowMember], _ definition: FlowDefinition, job: String,
+    before index: Int, in id: RecordID, _ definition: FlowDefinition, job: String,
     hiding hidden: [String]
   ) -> [Offer] {
+    let members = withBlankOutputs(flows[id]?.members ?? [], definition, id)
     let ancestors = members.ancestors(of: index)
     let step = definition[step: members[index].name]
     var earlier = ancestors.reversed().filter {
@@ -143,8 +152,9 @@ extension StateMachine {
       let writer = members[one.writers[0]]
       // What a sub-flow returns may come from any of its jobs.
       let isOwn = writer.job == job && (writer.rule.isCommand || writer.inner.isEmpty)
+      let isBlank = writer.hasList && definition.hasStrictOutputs && one.text?.isEmpty == true
       var offer = Offer(
-        origin: .output, name: one.name, value: one.text.map(JSON.string),
+        origin: .output, name: one.name, value: isBlank ? .null : one.text.map(JSON.string),
         overrides: definition.inheritsValues, isOwn: isOwn,
         denial: !access.isOn || writer.rule.isCommand || isOwn ? nil : FlowReason.outputDenied)
       if one.text == nil {
@@ -352,72 +362,8 @@ extension StateMachine {
     return StepProblem(FlowReason.outputMissing, [name, writer])
   }
 
-  /// Returns a step whose script may have failed to write an output that a part needs. For a cleanup
-  /// step, that is failed work that it undoes.
-  private func possibleWriter(before part: FlowOptions) -> String? {
-    guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
-    else { return nil }
-    guard flow.source.kind == .steps, let definition = definition(ofFlow: part.parent) else {
-      return possibleWriter(before: flow.source.options)
-    }
-    guard definition.hasStrictOutputs else { return nil }
-    let undone = definition[step: part.step].undoes
-    return flow.members.ancestors(of: index).map { flow.members[$0] }.last { step in
-      isCleanupPart(part)
-        ? step.hasFailed && undone.contains(step.name) : step.hasCompleted && !step.hasList
-    }?.name
-  }
-
   private func isOutsideWorkspace(_ part: FlowOptions) -> Bool {
     part.isCommandStep && (part.siteOwner == .none || part.sharesOnlyHost)
-  }
-
-  /// Returns one of `names` that an earlier step visibly writes, but has not written.
-  private func unwrittenOutput(among names: Set<String>, before part: FlowOptions) -> StepProblem? {
-    guard let index = part.memberIndex, let flow = flows[part.parent], flow.source.kind != .children
-    else { return nil }
-    if flow.source.kind == .steps, let definition = definition(ofFlow: part.parent) {
-      for step in flow.members.ancestors(of: index).reversed().map({ flow.members[$0] }) {
-        let unwritten = unwritten(
-          by: step, of: definition, isStrict: definition.hasStrictOutputs, part.parent)
-        if let name = unwritten.intersection(names).min() {
-          return StepProblem(FlowReason.outputMissing, [name, step.name])
-        }
-      }
-    }
-    return unwrittenOutput(among: names, before: flow.source.options)
-  }
-
-  /// Returns the outputs that a step or its parts visibly write, but have not written.
-  /// - Parameter isStrict: false if only the steps that are treated as done count.
-  private func unwritten(
-    by member: FlowMember, of definition: FlowDefinition?, isStrict: Bool, _ run: RecordID
-  ) -> Set<String> {
-    let counts = isStrict || member.reason == FlowReason.treatedAsDone
-    // It is normal that no item of a list has a value.
-    guard counts || member.isOrHasExcusedPart, !(member.hasList && member.hasCompleted) else {
-      return []
-    }
-    let slot = member.rule.isCommand ? nil : version(ofPart: member.job, in: run)
-    guard let flow = slot.flatMap({ jobs[version: $0].definition.policy.flow?.value }),
-      !flow.steps.isEmpty
-    else {
-      let names =
-        slot.map { CommandNames(jobs[version: $0].definition.message.command) }
-        ?? definition?.names[member.name]?.command
-      return counts ? (names?.written ?? []).subtracting(member.outputs.map(\.key)) : []
-    }
-    let hasSteps = member.inner.first?.kind == .steps
-    let steps = hasSteps ? member.inner : flow.members(for: flow.steps, job: member.job)
-    let returned = member.outputs.map(\.key)
-    return steps.reduce(into: []) { all, step in
-      let names = unwritten(by: step, of: flow, isStrict: counts, run)
-      // What another step has written stands, unless this one was still to override it.
-      let isPending =
-        hasSteps && !step.rule.isCleanup && !step.isBypassed
-        && (!step.isDone || step.isOrHasExcusedPart)
-      all.formUnion(isPending ? names : names.subtracting(returned))
-    }
   }
 
   /// Adds a part's variables to its environment, which workers of every release pass on. Grants are not
@@ -465,12 +411,5 @@ extension StateMachine {
     let own = InheritedValues(
       schema: declared.schema(without: []), values: Bytes(JSON.object(values).encoded.utf8))
     return [own] + outer
-  }
-}
-
-extension FlowMember {
-  fileprivate var isOrHasExcusedPart: Bool {
-    reason == FlowReason.treatedAsDone
-      || inner.first?.kind == .steps && inner.contains(where: \.isOrHasExcusedPart)
   }
 }

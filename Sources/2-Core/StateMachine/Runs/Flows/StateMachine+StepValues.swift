@@ -116,8 +116,12 @@ extension StateMachine {
     let isStrict = definition?.hasStrictOutputs == true && !mutations.contains(.ordersOutputsByFile)
     let all =
       flow.source.kind == .steps
-      ? StepOutput.merged(members, among: members.indices.reversed(), isStrict: isStrict)
-      : StepOutput.joined(members)
+      ? StepOutput.merged(
+        withBlankOutputs(members, definition, options.parent), among: members.indices.reversed(),
+        isStrict: isStrict
+      ).filter { one in
+        one.text != "" || members.contains { $0.outputs.contains { $0.key == one.name } }
+      } : StepOutput.joined(members)
     var (values, lacking) = ([Label](), [String]())
     for one in all {
       let size = FlowSize(bytes: one.name.utf8.count + (one.text?.utf8.count ?? 0))

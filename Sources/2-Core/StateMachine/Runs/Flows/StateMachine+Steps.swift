@@ -76,7 +76,11 @@ extension StateMachine {
     let lines = text.utf8.split(separator: 0x0A).map { String(decoding: $0, as: UTF8.self) }
     // Each item of the writer may have written a list. Their number must not change the result's shape.
     let lists = lines.compactMap { line -> [JSON]? in
-      if source.hasList, case .array(let items)? = try? JSON(parsing: line) { items } else { nil }
+      switch try? JSON(parsing: line) {
+      case .array(let items)? where source.hasList: items
+      case .object(let members)?: [.object(members)]
+      default: nil
+      }
     }
     var list = JSON.array(
       lists.count == lines.count ? Array(lists.joined()) : lines.map(JSON.string)

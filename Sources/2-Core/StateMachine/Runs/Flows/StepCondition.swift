@@ -152,7 +152,9 @@ struct StepCondition: Sendable, Hashable {
       let json = source.outputs.first { $0.key == name }.map { term.operand($0.value) }
       if let json, !term.needsNumber || "-0123456789".utf8.contains(json.first ?? 0) {
         bits |= Self.scan(json, for: [term], from: 2)
-      } else if source.isDone, !source.hasFailed, term.value != nil {
+      } else if source.isDone, !source.hasFailed, term.value != nil,
+        !(comparesValues && source.hadEmptyList)
+      {
         missing |= term.bit
       }
     }

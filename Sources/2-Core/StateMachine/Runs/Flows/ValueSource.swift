@@ -52,6 +52,7 @@ struct ValueScope {
     case .params: return parameters.value(named: path.key(at: 0))?.value(at: path.dropFirst())
     case .outputs:
       return step?.outputs.first { $0.key == path.key(at: 1) }.map { .string($0.value) }
+        ?? (step?.hadEmptyList == true ? .null : nil)
     case .item: return (try? JSON(parsing: item))?.value(at: path[...])
     case .results:
       let kept = step?.trace.resultValues.first { $0.key == source.key }
