@@ -54,6 +54,22 @@ import Units
     #expect(letters == failed)
   }
 
+  @Test(arguments: [("load $CARILLON_DUE", 12, 2), ("load $CARILLON_DUE", 11, 0), ("load", 12, 0)])
+  mutating func aRequeueCostsNoOtherDate(command: String, version: UInt32, later: Int) throws {
+    found(at: version)
+    node.edit("a", "handler", "command") { $0.command = command }
+    _ = node.worker(on: "a")
+    _ = failScheduledRuns(1)
+    #expect(try node.runToEnd(OperationSpec(.requeue, where: "job = a")).done == 1)
+    for _ in 0..<2 { node.fireSchedule() }
+    var runs = 0
+    while let grant = node.startAll().first {
+      node.complete(grant)
+      runs += 1
+    }
+    #expect(runs == 1 + later)
+  }
+
   @Test mutating func theFailuresOfOneScheduleDoNotReplaceThoseOfAnother() throws {
     found(at: 12)
     let full = failScheduledRuns(1)

@@ -96,6 +96,19 @@ private struct Site {
     #expect(isHostOutage || site.node.alerts.isEmpty)
   }
 
+  @Test(arguments: [false, true])
+  func outageOfADayEndsWithTheNewestRun(isHostOutage: Bool) throws {
+    var site = Site(["start": "0 6 * * *", "stop": "0 22 * * *"])
+    if isHostOutage {
+      site.node.disconnect(site.node.machine.allSessions[0].id)
+      for hour: Int64 in [6, 22, 30] { #expect(site.start(at: site.time(hour)) == []) }
+      _ = site.node.session()
+    }
+    #expect(site.start(at: site.time(34)) == ["stop"])
+    try site.end("stop")
+    #expect(site.start() == ["start"])
+  }
+
   @Test func waitEndsAfterTheGapAlsoUnderANewLeaderWithoutEntries() throws {
     var site = Site()
     #expect(site.start(at: site.time(9)) == ["dump"])

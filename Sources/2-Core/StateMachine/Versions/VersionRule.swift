@@ -456,6 +456,8 @@ public struct VersionRule: Sendable {
   public static let workTestsHosts = VersionRule(since: .v12)
   /// An added host keeps the labels by which a run in progress has selected it.
   public static let runsKeepLabels = VersionRule(since: .v12)
+  /// A scheduled run waits behind a requeue if each date has work of its own.
+  public static let requeuesSpareDates = VersionRule(since: .v12)
 }
 
 extension UInt32 {

@@ -68,10 +68,19 @@ extension StateMachine {
     schedules[index].live.contains { parentExecution(of: $0)?.role == .requeue }
   }
 
+  /// If each date has work of its own, repairing one must not cost another, so a requeue counts as a
+  /// backfill.
+  func overlapRole(_ role: ScheduleRole, in index: Int) -> ScheduleRole {
+    guard role == .requeue, version.follows(.requeuesSpareDates),
+      let job = jobs.slot(of: schedules[index].job), dependsOnDate(jobs[job: job].name)
+    else { return role }
+    return .backfill
+  }
+
   /// Whether the overlap policy would skip a run of the schedule that became due now.
   public func skipsForOverlap(schedule id: RecordID) -> Bool {
     guard let index = schedules.index(of: id), let other = occupant(of: index) else { return false }
-    return schedules[index].overlap.behind(other.role) == .skip
+    return schedules[index].overlap.behind(overlapRole(other.role, in: index)) == .skip
       && jobs.slot(of: schedules[index].job).map(isWatched(job:)) != true
   }
 }

@@ -236,7 +236,8 @@ extension StateMachine {
     // A trigger under the SKIP policy is never buffered, so its caller learns at once that it was
     // skipped.
     let isSkippedTrigger = waiting.standsFor == 0 && overlap == .skip
-    switch isSkippedTrigger ? overlap : overlap.behind(other?.role ?? .own) {
+    let otherRole = overlapRole(other?.role ?? .own, in: index)
+    switch isSkippedTrigger ? overlap : overlap.behind(otherRole) {
     case .allow: return nil
     case .skip: return .overlap
     case .bufferOne:
@@ -399,7 +400,8 @@ extension StateMachine {
     // Runs that take longer than the schedule's period would never catch up, so the schedule's own
     // policy applies again.
     let isCatchingUp = ended.role == .delayed && time - ended.created < waiting.due - ended.due
-    let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
+    let role: ScheduleRole =
+      overlapRole(ended.role, in: index) == .backfill || isCatchingUp ? .delayed : .own
     if let reason = start(index, waiting, as: role, &output) {
       skip(index, waiting.dueTimes, reason, &output)
       if version.follows(.bufferedRunsAreChecked) { skipBuffered(index, reason, &output) }

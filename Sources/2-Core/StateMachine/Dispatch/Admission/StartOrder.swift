@@ -31,7 +31,7 @@ struct StartOrder {
   /// group takes O(jobs).
   mutating func wait(of slot: Int32, in machine: StateMachine) -> Wait? {
     guard let (group, limit, isLate) = group(of: slot, in: machine) else { return nil }
-    let due = machine.executions[slot].due
+    let due = Self.newestTime(of: machine.executions[slot], in: machine)
     var waits = group.runs.filter { $0.due < due && (isLate || $0.hasStartedLate) }.map {
       Wait(predecessor: $0.id, until: ($0.start ?? now) + (due - $0.due))
     }
@@ -101,14 +101,24 @@ struct StartOrder {
           // A retry does not extend the wait.
           if live.phase == .running, live.attempt == 1 {
             let isLate = live.granted > live.due + schedule.jitter + schedule.lateness
-            group.runs.append((live.id, live.due, live.granted, isLate))
+            group.runs.append((live.id, newestTime(of: live, in: machine), live.granted, isLate))
           } else if live.attempt == 0, isAboutToStart(slot, in: machine) {
-            group.runs.append((live.id, live.due, nil, false))
+            group.runs.append((live.id, newestTime(of: live, in: machine), nil, false))
           }
         }
       }
     }
     return group
+  }
+
+  /// A run makes up for the runs that were skipped before it could start, and takes the place of the
+  /// newest. Otherwise an outage of a day would put yesterday's 22:00 after today's 06:00.
+  private static func newestTime(of live: LiveExecution, in machine: StateMachine) -> Instant {
+    guard let index = machine.schedules.index(of: live.schedule),
+      machine.schedules[index].overlap == .skip, machine.schedules[index].buffered.isEmpty,
+      case let decided = machine.schedules[index].decided
+    else { return live.due }
+    return max(live.due, live.attempt == 0 ? decided : min(decided, live.granted))
   }
 
   /// Whether only the order keeps a run from starting. A run that waits for anything else holds
