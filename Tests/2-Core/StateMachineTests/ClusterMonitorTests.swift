@@ -171,6 +171,21 @@ import Units
     #expect(!site.open.contains("skipped/\(freeze)"))
   }
 
+  @Test func aRunByHandMakesUpForWhatAFreezeHasSkipped() throws {
+    var site = Site()
+    let schedule = Schedule(name: "s", job: "a", timing: .cron("@monthly"))
+    site.node.send(.createSchedule, CreateScheduleRequest(schedule: schedule))
+    let request = FreezeRequest(untilTime: site.node.clock + .hours(24 * 31 + 1))
+    let freeze = try #require(site.node.send(.freeze, request).message(FreezeRecord.self)).id
+    site.node.fireSchedule(after: .hours(24 * 31))
+    site.node.tick(after: .hours(2))
+    site.see([], rounds: 1)
+    #expect(site.open.contains("skipped/\(freeze)"))
+    site.node.runOnce(succeeds: true)
+    site.see([], rounds: 4)
+    #expect(!site.open.contains("skipped/\(freeze)"))
+  }
+
   @Test func oneCheckCannotCrowdOutAnother() {
     var site = Site()
     let tokens = (0..<60).map { ClusterFinding(check: "tokens", subject: "\($0)") }

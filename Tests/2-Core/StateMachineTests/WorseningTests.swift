@@ -26,7 +26,9 @@ import Units
     ("1200 files lost", "950000 files lost", false),
     ("gave up after 12 seconds", "gave up after 40 seconds", true),
     ("Failed Devices : 1", "Failed Devices : 2", false),
-    ("/var is 91% full", "/var is 100% full", false),
+    ("/var is 91% full", "/var is 100% full", false), ("85.5% full", "99.9% full", false),
+    ("1/12 failed", "12/12 failed", false), ("Failures: 1.", "Failures: 12.", false),
+    ("took 1.5 s", "took 2.5 s", true), ("failed on 12.01.2030", "failed on 13.01.2030", true),
     ("the spare disk is missing", "the array has FAILED", false),
     ("/dev/sda1 is faulty", "/dev/sdb1 is faulty", false),
     ("db1: no route", "db2: no route", false),
@@ -42,6 +44,15 @@ import Units
     #expect(inbox.isAcknowledged() == isSame)
     #expect(inbox.last?.incident?.newOutput == (isSame ? "" : second))
     #expect(inbox.last?.incident?.endedAcknowledgement == !isSame)
+  }
+
+  @Test(arguments: [(7, true), (30, false)])
+  func acknowledgementDoesNotCoverTheNextRunOfARareJob(days: Int64, isCovered: Bool) {
+    var inbox = Inbox()
+    inbox.fail()
+    inbox.acknowledge()
+    #expect(inbox.wait(.hours(24 * days)) == [])
+    #expect(inbox.fail() == (isCovered ? [] : [.failed]))
   }
 
   @Test(arguments: [0, 450, 899]) func newLineIsNoticedAnywhereInALongOutput(position: Int) {

@@ -32,14 +32,21 @@ extension AlertPlanner {
     if alert.notification.isOwnFailure, let output, notes.learn(output) {
       changes.append(.newOutput)
     }
+    let failed = machine.jobs.slot(of: id).map {
+      machine.jobs[job: $0].counts.statistics.lastFailure.time
+    }
+    if alert.notification.isOwnFailure, let failed, failed > notes.lastFailure + AlertTiming.day {
+      // Whoever has acknowledged last month's failure has not seen this month's.
+      if notes.lastFailure != .epoch, failed > notes.lastFailure + AlertTiming.week * 2 {
+        changes.append(.furtherHarm)
+      }
+      notes.lastFailure = failed
+    }
     // The alerts of an earlier release are what their readers have seen.
     if source.notes.isEmpty, !source.deliveries.isEmpty, !alert.isNew { changes = [] }
 
     // Whatever happened before the acknowledgement is still sent, but does not end it.
     let begun = source.notifications(.begun).first { $0.kind == alert.notification.kind }
-    let failed = machine.jobs.slot(of: id).map {
-      machine.jobs[job: $0].counts.statistics.lastFailure.time
-    }
     let happened = (alert.notification.isOwnFailure ? failed : begun?.time) ?? .distantFuture
     let isAcknowledged = state.acknowledgement.map { $0.time < happened } ?? false
     if machine.mutations.contains(.keepsAcknowledgements), isAcknowledged { changes = [] }

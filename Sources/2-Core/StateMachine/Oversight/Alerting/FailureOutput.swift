@@ -49,7 +49,11 @@ public struct FailureOutput: Sendable {
     return words.indices.compactMap { index in
       let neighbours = words[max(index - 1, 0)..<min(index + 2, words.count)]
       let digits = words[index].prefix(while: \.isNumber)
-      guard let value = UInt64(digits), sizeUnits.contains(words[index].dropFirst(digits.count)),
+      // The number may be `85.5%` or `1/12`, or may end a sentence.
+      var unit = words[index].dropFirst(digits.count)
+      if unit.first == "." || unit.first == "/" { unit = unit.dropFirst().drop(while: \.isNumber) }
+      if unit.last == "." { unit.removeLast() }
+      guard let value = UInt64(digits), sizeUnits.contains(unit),
         !neighbours.contains(where: dateWords.contains), !timeUnits.contains(neighbours.last ?? "")
       else { return nil }
       return value < 1_000 ? value : 1_000 + UInt64(min(digits.count, 20))
@@ -116,6 +120,8 @@ struct AlertNotes: Sendable {
   var newOutput = ""
   /// How often new lines have been sent.
   var newOutputCount = 0
+  /// When the job last failed, to within a day.
+  var lastFailure = Instant.epoch
 
   /// Remembers the lines of a failure, and returns whether any differs from those of the earlier ones.
   mutating func learn(_ output: FailureOutput) -> Bool {
@@ -153,6 +159,7 @@ struct AlertNotes: Sendable {
     record.numbers(lines)
     record.numbers(ranges)
     record.number(newOutputCount)
+    record.time(lastFailure)
     return record.bytes
   }
 }
@@ -165,6 +172,6 @@ extension AlertNotes {
     (cluster, comparedRun, newOutput) = (record.text(), record.text(), record.text())
     (since, incidentStart) = (record.time(), record.time())
     (seenDelay, lines, ranges) = (record.duration(), record.numbers(), record.numbers())
-    newOutputCount = record.count()
+    (newOutputCount, lastFailure) = (record.count(), record.time())
   }
 }

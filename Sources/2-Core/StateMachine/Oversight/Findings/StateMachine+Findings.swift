@@ -111,6 +111,12 @@ extension StateMachine {
       guard let skipped = schedule.leftOut.first(where: { $0.freeze == freeze.id })?.last else {
         return false
       }
+      // Somebody may have run the job by hand. The runs of another schedule would prove nothing.
+      if let job = jobs.slot(of: schedule.job), jobs[job: job].schedules.count == 1,
+        jobs[job: job].counts.statistics.lastCompletion > skipped
+      {
+        return false
+      }
       return schedule.isActive && schedule.catchUp != .none && schedule.decided == skipped
         && schedule.next ?? .epoch > skipped + .hours(25)
     }
