@@ -141,6 +141,21 @@ import Units
     #expect(hosts == Array(repeating: "b", count: wait.runs))
   }
 
+  @Test(arguments: [("drained", "clusterctl host resume a"), ("lost", "execution cancel")])
+  func aFleetRunThatWaitsForAHostIsNotAdvisedToMoveItsJob(way: String, advice: String) throws {
+    var node = SingleNode()
+    _ = node.job("fleet") { $0.target = Target(mode: .all) }
+    let session = node.join("a")
+    node.join("b")
+    if way == "lost" { node.declareLost(session) }
+    if way == "drained" { #expect(node.send(.drainHost, DrainHostRequest(host: "a")).isSuccess) }
+    _ = node.enqueue("fleet")
+    #expect(try node.runRound() == ["b"])
+    node.tick(after: .seconds(30))
+    let health = try #require(node.shownJob("fleet")?.health)
+    #expect(health.nextCommand == "clusterctl host get a" && health.nextStep.contains(advice))
+  }
+
   @Test func hostNamesOnlyTheJobsThatTheCallerSees() {
     var node = SingleNode.withTwoTeams()
     for name in ["ours", "theirs"] {

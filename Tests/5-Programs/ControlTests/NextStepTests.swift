@@ -11,6 +11,7 @@ import Units
     "", "EXPIRED", "TIMEOUT", "LATE", "REPORT", "HANDLER", "CLEANUP", "IMPORT", "MISSED", "EVENT",
     "QUEUE_FULL", "CANCELLED", "UNFINISHED", "NO_RUN", "SCHEDULE_PAUSED", "SCHEDULE_DISABLED",
     "JOB_DISABLED", "IMPORT_DISABLED", "MODULE_DISABLED", "QUEUE_PAUSED", "HOST_DRAINED", "FROZEN",
+    "HOST",
   ]
 
   @Test(arguments: JobHealth.Reason.allCases.dropFirst(), [false, true])

@@ -37,6 +37,7 @@ extension Rendering {
     }
     if let host = requirements.selectors.compactMap(\.onlyHost).last, !machine.hasTeams,
       machine.hosts[host] != nil,
+      machine.hosts.added[host] == nil || machine.hasOwnWorker(host: host),
       machine.sessions(onHost: host).allSatisfy({ machine.sessions[$0].silentSince != nil })
     {
       return "host '\(host)' is away, or its worker has stopped"

@@ -99,6 +99,8 @@ extension Rendering {
       health.cause = machine.executions[slot].stopFailure?.error ?? wait.detail
       if problem.reason == .paused {
         health.nameStop(wait, of: machine.executions[slot].job, machine)
+      } else if problem.reason == .noWorker, problem.detail.isEmpty {
+        health.nameHost(of: slot, machine)
       }
     }
     health.addWording(job: machine.jobs[job: job].name, flow: problem.flow?.text, repair: repair)
@@ -107,6 +109,20 @@ extension Rendering {
 }
 
 extension JobHealth {
+  /// Sets `detail` and `subject` if an execution waits for a host that no edit of its job can replace, or
+  /// for the end of a maintenance.
+  fileprivate mutating func nameHost(of slot: Int32, _ machine: StateMachine) {
+    let live = machine.executions[slot]
+    let own = live.options.flow.map { $0.targetHost.isEmpty ? $0.boundHost : $0.targetHost } ?? ""
+    let named = Admission.kind(of: slot, in: machine).requirements?.selectors.compactMap(\.onlyHost)
+    let host = own.isEmpty ? named?.last ?? "" : own
+    if machine.hosts.maintenance[host] != nil {
+      (detail, subject) = (JobStop.Kind.hostDrained.rawValue, host)
+    } else if !own.isEmpty {
+      (detail, subject) = ("HOST", host)
+    }
+  }
+
   /// Sets `detail` and `subject` to the stop that holds an execution back, if it can be ended.
   fileprivate mutating func nameStop(_ wait: Waiting, of job: Int32, _ machine: StateMachine) {
     let isInService = machine.jobs[job: job].deletion == .none && !machine.isWatched(job: job)

@@ -151,6 +151,16 @@ extension JobHealth {
         "\(run) is waiting for a suitable worker",
         "Start the job's host and its worker. An imported job may need the files of that host."
       )
+    case .noWorker where !subject.isEmpty:
+      let name = AlertReport.argument(subject)
+      let next =
+        detail == "HOST"
+        ? "Check the host with 'clusterctl host get \(name)'. If it is gone, end the wait with \(cancel)."
+        : """
+        See when its maintenance ends with 'clusterctl host get \(name)', or end it now with \
+        'clusterctl host resume \(name)'.
+        """
+      return ("\(run) is waiting for host '\(subject)'", next)
     case .noWorker:
       let subject = step.isEmpty ? "the job" : "the step's job"
       return (
@@ -334,7 +344,9 @@ extension JobHealth {
     switch detail {
     case "MISSED":
       let check =
-        "Check whether the job has caught up with 'clusterctl execution list --job \(job)'."
+        subject.isEmpty
+        ? "Check whether the job has caught up with 'clusterctl execution list --job \(job)'."
+        : "See the missed times with 'clusterctl schedule get \(job)/\(subject)', and backfill them."
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":
       let list = "'clusterctl event list --system --name listener.stopped'"
