@@ -5,7 +5,8 @@ import Units
 /// The rules of flows for values, places, cleanup and repeats, with edition 2027 and without an edition.
 extension Scripts {
   static let flowRules: [Change<Leader>] = [
-    inheritedValues, conflictingOutputs, listsInOutputs, placesOfSteps, movingRuns, cleanupScopes,
+    inheritedValues, conflictingOutputs, listsInOutputs, itemsWithoutValues, placesOfSteps,
+    movingRuns, cleanupScopes,
     changedInputs, retriedSubFlows, stepsTreatedAsDone,
   ]
 
@@ -90,6 +91,24 @@ extension Scripts {
         "list": [Label("files", list)], "each": [Label("size", "1")],
       ])
       leader.check(ran.count { $0.step == "each" }, is: list.count(where: \.isLetter))
+    }
+  }
+
+  private static func itemsWithoutValues(_ leader: inout Leader) {
+    leader.worker(on: "h1", boot: "1")
+    let steps = [
+      step("list"),
+      step("each", after: "list") {
+        ($0.forEach, $0.command) = ("/outputs/list/files", "echo files=1 >>$CARILLON_OUTPUT")
+      },
+      step("load", after: "each") { $0.inputs = [Label("valid", "outputs.each.files")] },
+    ]
+    define(&leader, "inner", steps)
+    define(&leader, "outer", [FlowStep(name: "inner"), step("last", after: "inner")])
+    for list in ["[]", "a\nb", #"{"n":1}"#] {
+      let id = leader.enqueue("outer")
+      leader.runSteps(outputs: ["list": [Label("files", list)]])
+      leader.check(leader.state(of: id), is: .completed)
     }
   }
 

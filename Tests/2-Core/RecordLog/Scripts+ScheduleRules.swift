@@ -6,7 +6,7 @@ import Units
 extension Scripts {
   static let scheduleRules: [Change<Leader>] = [
     backfillReports, scheduledTimes, overtakenRuns, skipsBehindRuns, skipsWithoutWorker,
-    skipsDuringDrain, deadLettersOfSchedules, strayValues,
+    skipsDuringDrain, deadLettersOfSchedules, requeuesOfDates, strayValues,
   ]
 
   /// Gives a job a schedule that is due every minute, and that skips a run while another is live.
@@ -142,6 +142,18 @@ extension Scripts {
     leader.check(leader.executions(of: "syncs").count(where: \.dismissed), at11: 0, at12: 2)
     leader.proceed(leader.start(.requeue) { $0.filter = "job = syncs" })
     leader.work()
+  }
+
+  private static func requeuesOfDates(_ leader: inout Leader) {
+    leader.worker(on: "h1")
+    leader.command("repaired") { $0.command = "load $CARILLON_DUE" }
+    let id = everyMinute(&leader, "repaired")
+    leader.fire(id)
+    leader.work(failing: ["repaired"])
+    leader.proceed(leader.start(.requeue) { $0.filter = "job = repaired" })
+    for _ in 0..<2 { leader.fire(id) }
+    for _ in 0..<3 { leader.work() }
+    leader.check(leader.executions(of: "repaired").count, at11: 2, at12: 4)
   }
 
   private static func strayValues(_ leader: inout Leader) {
