@@ -26,7 +26,7 @@ enum AlertChange: CaseIterable, Sendable {
   case pausedSchedule
   /// A further host, step or recipient is failing.
   case furtherPart
-  /// More events, calls or rare runs are lost, runs keep waiting after an outage, or the outage has returned.
+  /// More events, calls or rare runs are lost, runs keep waiting after an outage, or it has returned.
   case furtherHarm
 
   struct Rule: Sendable {
