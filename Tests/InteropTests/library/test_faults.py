@@ -30,6 +30,24 @@ def pool(context):
 worker.run()
 print("cleanup", flush=True)
 """
+SERVER = """
+import asyncio, time, carillon
+worker = carillon.Worker(drain_time=0, capture_output=False)
+@worker.handler("pool")
+async def pool(context):
+    await asyncio.to_thread(lambda: print("started", flush=True) or time.sleep(context.payload))
+async def main():
+    await worker.serve()
+    print("cleanup", flush=True)
+asyncio.run(main())
+"""
+EXIT_HOOK = """
+import atexit, time, carillon
+atexit.register(lambda: time.sleep(2) or print("cleanup", flush=True))
+worker = carillon.Worker(drain_time=0, capture_output=False)
+worker.handler("pool")(lambda context: print("started", flush=True) or time.sleep(context.payload))
+worker.run()
+"""
 FORKER = """
 import os, time
 from carillon._work import signals
@@ -121,12 +139,15 @@ class Faults(FaultCase):
         self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
 
     def test_the_threads_of_an_abandoned_handler_do_not_outlive_a_signal(self):
-        self.begin("pool", 600)
-        worker = self.spawn(sys.executable, "-c", POOL, stdout=subprocess.PIPE)
-        self.assertEqual(worker.stdout.read(8), "started\n")
-        worker.terminate()
-        self.assertEqual(worker.wait(30), 0)
-        self.assertEqual(worker.stdout.read(), "cleanup\n")
+        for program in POOL, SERVER, EXIT_HOOK:
+            with self.subTest(program):
+                id = self.begin("pool", 600)
+                worker = self.spawn(sys.executable, "-c", program, stdout=subprocess.PIPE)
+                self.assertEqual(worker.stdout.readline(), "started\n")
+                worker.terminate()
+                self.assertEqual(worker.wait(30), 0)
+                self.assertEqual(worker.stdout.read(), "cleanup\n")
+                self.client.cancel(id)
 
     def test_a_forwarded_signal_is_not_a_second_signal(self):
         repeats = []

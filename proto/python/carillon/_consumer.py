@@ -163,7 +163,7 @@ class ConsumerRunner(Service[Delivery]):
             raise failures[0]
         with self._calls_lock:
             if self._was_signalled and not all(one.ended.is_set() for one in self._calls.values()):
-                skip_threads_at_exit()
+                skip_threads_at_exit(coroutines.program_loop)
 
     @contextlib.contextmanager
     def _claim(self, delivery: Delivery) -> Iterator[_Call]:

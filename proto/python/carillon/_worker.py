@@ -146,4 +146,4 @@ class Worker(Service[Context]):
             loop = Loop(self._nodes, hello, runner.perform, self._stops, threads, *limits)
             loop.run()
         if self._was_signalled and loop.has_abandoned_handlers:
-            skip_threads_at_exit()
+            skip_threads_at_exit(coroutines.program_loop)

@@ -34,6 +34,7 @@ class Coroutines:
     def __init__(
         self, loop: asyncio.AbstractEventLoop | None, shares_loop: bool, cancels_tasks: bool
     ) -> None:
+        self.program_loop = loop
         self._loop, self._shares_loop = loop, shares_loop
         self._cancels_tasks = cancels_tasks and loop is None
         self._lock = threading.Lock()

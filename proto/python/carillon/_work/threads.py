@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import asyncio
+import atexit
 import contextlib
 import contextvars
 import gc
@@ -65,20 +67,29 @@ class Threads:
         _close_django_connections(only_old=False)
 
 
-def skip_threads_at_exit() -> None:
-    """Ends the process soon after its main thread, instead of waiting for the threads of executors.
+def skip_threads_at_exit(loop: asyncio.AbstractEventLoop | None) -> None:
+    """Ends the process if it only waits for the threads of executors, at its end or that of `loop`.
 
     They may be doing the work of an abandoned handler, which another worker is repeating.
     """
+    # The interpreter calls its exit hooks after it has joined the threads, the newest hook first.
+    has_joined = threading.Event()
+    atexit.register(has_joined.set)
+
+    def waits_in_loop() -> bool:
+        """`asyncio.run` joins the threads of `asyncio.to_thread` before it returns."""
+        return bool(loop and loop.is_running() and getattr(loop, "_executor_shutdown_called", None))
 
     def watch() -> None:
         # Executors refuse work once the interpreter has begun to wait for their threads.
         with contextlib.suppress(RuntimeError), ThreadPoolExecutor(1) as probe:
-            while True:
+            waits = 0
+            while waits < 10 * _MAX_EXIT_SECONDS:
                 probe.submit(time.sleep, 0.1).result()
-        time.sleep(_MAX_EXIT_SECONDS)
-        logger.warning("exiting, because a handler is still running after the drain time")
-        os._exit(0)
+                waits += waits_in_loop()
+        if not has_joined.wait(_MAX_EXIT_SECONDS):
+            logger.warning("exiting, because a handler is still running after the drain time")
+            os._exit(0)
 
     threading.Thread(target=watch, name="carillon_exit", daemon=True).start()
 
