@@ -141,12 +141,13 @@ import Units
   }
 
   @Test(arguments: [false, true])
-  func skippedHostFollowsItsGroupsAndKeepsItsConnection(isAddedByHand: Bool) throws {
+  func skippedHostOfTheSourceFollowsItsGroups(isAddedByHand: Bool) throws {
     var hosts = Hosts()
     try hosts.load("a:web b:web:old")
     if isAddedByHand { hosts.stored["b"]?.labels = [] }
     try hosts.load("a:web b:db:{{address}}")
-    #expect(hosts.summary == "a@i:web b@i:db")
+    // The source's new hosts would otherwise get only the settings that this one shares.
+    #expect(hosts.summary == (isAddedByHand ? "a@i:web b@:" : "a@i:web b@i:db"))
     #expect(hosts.stored["b"]?.connection?.options["host"] == "old")
   }
 

@@ -62,10 +62,10 @@ struct ImportPlan {
     }
     // Only the connection is in doubt. With its old groups, the host would escape an exclusion.
     for (name, groups) in skipped {
-      guard var host = stored[name], ["", source].contains(host.source), host.groups != Set(groups)
+      guard var host = stored[name], host.source == source, host.groups != Set(groups)
       else { continue }
       let stale = host.groups.union([Self.leftKey]).map { Label($0, "") }
-      host.labels = host.labels.setting(stale + [Label(Self.sourceKey, source)])
+      host.labels = host.labels.setting(stale)
       if host.labels.count + groups.count <= Self.maxLabels {
         host.labels = host.labels.setting(groups.sorted().map { Label($0, "true") })
       }
