@@ -9,6 +9,9 @@ public struct CommandNames: Hashable, Sendable {
   /// `case`, or gives it a default as in `${name:-none}`.
   public private(set) var required: Set<String> = []
 
+  /// The names of all variables that the command expands.
+  public private(set) var expanded: Set<String> = []
+
   /// The required names in lower case that only the environment can supply: the shell itself expands
   /// them, and nothing in the command could have set them.
   public private(set) var external: Set<String> = []
@@ -30,10 +33,11 @@ public struct CommandNames: Hashable, Sendable {
       }
       required.formUnion(used)
       if used.contains(output), !begins(with: "echo", "printf") { redirectsGroup = true }
-      // What is left of `export $(cat FILE)` begins with `$`.
-      if begins(with: ".", "source", "eval", "$") || first.first == UInt8(ascii: "`") {
-        isOpaque = true
-      }
+      // What is left of `export $(cat FILE)` ends with `$`.
+      let exportsAny =
+        statement.drop { $0 == 0x20 }.starts(with: "export ".utf8)
+        && ([first] + words).contains { $0.elementsEqual("$".utf8) || $0.starts(with: "`".utf8) }
+      if begins(with: ".", "source", "eval") || exportsAny { isOpaque = true }
       if let name = Self.name(in: first, before: "=") { optional.insert(name) }
       if begins(with: "read", "for") {
         let names = begins(with: "for") ? words.prefix(1) : words
@@ -46,6 +50,7 @@ public struct CommandNames: Hashable, Sendable {
         if used.contains(output) { written.insert(name) } else { printed.insert(name) }
       }
     }
+    expanded = required
     required.subtract(optional)
     if redirectsGroup { written.formUnion(printed) }
     if !isOpaque, !required.isEmpty {

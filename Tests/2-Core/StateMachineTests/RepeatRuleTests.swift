@@ -112,6 +112,7 @@ import Units
     ("p:o", "inputs", "p q"), ("p=sub:o", "inputs", "inner q"), ("p:o", "environment", "p q"),
     ("p=count:o", "job's environment", "p q"), ("p:o", "flow's environment", "q"),
     ("p:o -- dump $DB", "flow's environment", "p q"),
+    ("p:o -- dump ${DB:-dev}", "flow's environment", "p q"),
     ("p:o -- dump $MONGODB", "flow's environment", "q"),
   ])
   mutating func aRequeueRepeatsAStepWhoseValuesWereCorrected(

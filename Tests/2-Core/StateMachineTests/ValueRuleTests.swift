@@ -283,7 +283,7 @@ import Units
       ("rm -r /data/$part", false), ("rm -r \"/data/${part}\"", false),
       ("rm -r /data/${part:-none}", true),
       ("jq '1 as $part | $part'", true), (". ./env; echo $part", true),
-      ("IFS= read -r part; echo $part", true), ("export $(cat env); echo $part", true),
+      ("IFS= read -r part; echo $part", true), ("export A=1 $(cat env); echo $part", true),
       ("echo $PART $1 $no_proxy", true), ("echo \"$(awk \"a\" '{print $part}')\"", true),
     ], ["use:mk", "use when=always undoes=mk"])
   mutating func aStepDoesNotRunWithoutTheOutputOfAScript(
@@ -313,9 +313,10 @@ import Units
     arguments: ["[]", "[1]", "[1,2]"],
     [
       ["first", "each:first for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"],
-      ["each=sub"],
+      ["each=sub"], ["first", "each=items:first"],
     ])
   mutating func itemsWithoutAValueHideAnEarlierOne(list: String, steps: [String]) throws {
+    try bench.define("items", ["each for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"])
     try bench.define(
       "sub", ["first", "each:first for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"])
     try bench.define("f", steps + ["use:each input.copy=outputs.each.files -- load $files"])
@@ -333,6 +334,21 @@ import Units
     try bench.define("f", ["first", "each:first for-each=/payload/l -- ./script", step])
     let id = try bench.start(#"{"l":[]}"#)
     #expect(try [bench.run(), bench.end(id)] == [steps, "completed"])
+  }
+
+  @Test mutating func itemsWithoutAValueYieldToAParallelStep() throws {
+    let each = "each for-each=/payload/l -- echo files=1 >>$CARILLON_OUTPUT"
+    try bench.define("f", [each, "other", "use:each,other"])
+    bench.outputs = ["other": "files=a"]
+    _ = try bench.start(#"{"l":[1]}"#)
+    try bench.run()
+    #expect(bench.values("use") == "files=a")
+  }
+
+  @Test mutating func itemsThatOnlyWorkDoNotExcuseAMissingValue() throws {
+    try bench.define("f", ["each for-each=/payload/l", "mk:each", "use:mk -- rm -r /srv/$dir"])
+    _ = try bench.start(#"{"l":[1]}"#)
+    #expect(try bench.run() == "each mk")
   }
 
   @Test mutating func linesWithObjectsAreObjects() throws {

@@ -36,6 +36,7 @@ struct CommandLink: Equatable {
       (label, target) = ("View runs", .executions(where: FilterText.term("job", words[3])))
     case ("event", "list", _) where name == "--system" && words[3] == "--name":
       (label, target) = ("View events", Link.events.with("system", "true").with("name", words[4]))
+    case ("schedule", "skipped", let record?): (label, target) = ("View missed runs", record)
     case ("worker", "list", _): (label, target) = ("View workers", .workers)
     case ("queue", "list", _): (label, target) = ("View queues", .queues)
     case (let noun, "get", let record?) where Self.isName(name):

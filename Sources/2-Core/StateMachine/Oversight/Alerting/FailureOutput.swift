@@ -49,10 +49,13 @@ public struct FailureOutput: Sendable {
     return words.indices.compactMap { index in
       let neighbours = words[max(index - 1, 0)..<min(index + 2, words.count)]
       let digits = words[index].prefix(while: \.isNumber)
-      // The number may be `85.5%` or `1/12`, or may end a sentence.
+      // The number may be `85.5%` or `1/12`, or may end a sentence. `1.52` is probably a duration, and
+      // `05/01` a date.
       var unit = words[index].dropFirst(digits.count)
-      if unit.first == "." || unit.first == "/" { unit = unit.dropFirst().drop(while: \.isNumber) }
       if unit.last == "." { unit.removeLast() }
+      let rest = unit.dropFirst().drop(while: \.isNumber)
+      let isFraction = unit.first == "/" && digits.first != "0" && !unit.hasPrefix("/0")
+      if isFraction || unit.first == "." && !rest.isEmpty { unit = rest }
       guard let value = UInt64(digits), sizeUnits.contains(unit),
         !neighbours.contains(where: dateWords.contains), !timeUnits.contains(neighbours.last ?? "")
       else { return nil }

@@ -107,27 +107,30 @@ extension StateMachine {
   /// will not run again within a day.
   private func alert(aboutRunsSkippedBy freeze: FreezeState, at now: Instant) -> Alert? {
     guard freeze.leftOut > 0, now - freeze.end < AlertTiming.week * 6 else { return nil }
-    let owed = schedules.schedules.filter { schedule in
+    let rare = schedules.schedules.filter { schedule in
       guard let skipped = schedule.leftOut.first(where: { $0.freeze == freeze.id })?.last else {
-        return false
-      }
-      // Somebody may have run the job by hand. The runs of another schedule would prove nothing.
-      if let job = jobs.slot(of: schedule.job), jobs[job: job].schedules.count == 1,
-        jobs[job: job].counts.statistics.lastCompletion > skipped
-      {
         return false
       }
       return schedule.isActive && schedule.catchUp != .none && schedule.decided == skipped
         && schedule.next ?? .epoch > skipped + .hours(25)
     }
-    guard !owed.isEmpty else { return nil }
+    // Somebody may have run a job by hand. The runs of another schedule would prove nothing.
+    let owed = rare.filter { schedule in
+      guard let job = jobs.slot(of: schedule.job).map({ jobs[job: $0] }) else { return false }
+      return job.schedules.count > 1 || job.counts.statistics.lastCompletion <= schedule.decided
+    }
+    guard let first = owed.first else { return nil }
+    let name = jobs.directory.target(of: first.job).name
+    let start =
+      owed.count == rare.count
+      ? "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed'"
+      : "Other jobs have run since, so start only these, as with 'clusterctl schedule trigger "
+        + "\(name)/\(first.name)'"
     let names = owed.prefix(5).map { jobs.directory.target(of: $0.job).name }.joined(
       separator: ", ")
     let more = owed.count > 5 ? " and \(owed.count - 5) more" : ""
     return Alert(
       message: "The freeze has skipped a run of these jobs, which run rarely: \(names)\(more).",
-      nextStep:
-        "Start the skipped runs with 'clusterctl unfreeze \(freeze.id.text) --run-missed', or "
-        + "acknowledge this incident.")
+      nextStep: start + ", or acknowledge this incident.")
   }
 }

@@ -81,7 +81,7 @@ extension StateMachine {
     let job = slot.map { jobs[version: $0].definition.message }
     let command = job?.command ?? step.command
     let shared = job == nil ? definition?.environment ?? [] : []
-    let used = shared.isEmpty ? [] : CommandNames(command).required
+    let used = shared.isEmpty ? [] : CommandNames(command).expanded
     var variables = job?.environment ?? shared.filter { used.contains($0.key) }
     variables.override(with: step.environment)
     return command.isEmpty ? 0 : StepTrace.hash(variables, with: command)

@@ -124,8 +124,9 @@ extension StateMachine {
     before index: Int, in id: RecordID, _ definition: FlowDefinition, job: String,
     hiding hidden: [String]
   ) -> [Offer] {
-    let members = withBlankOutputs(flows[id]?.members ?? [], definition, id)
-    let ancestors = members.ancestors(of: index)
+    let stored = flows[id]?.members ?? []
+    let ancestors = stored.ancestors(of: index)
+    let members = withBlankOutputs(stored, among: ancestors, definition, id)
     let step = definition[step: members[index].name]
     var earlier = ancestors.reversed().filter {
       members[$0].rule.isCommand || !hidden.contains(members[$0].job)
@@ -152,7 +153,8 @@ extension StateMachine {
       let writer = members[one.writers[0]]
       // What a sub-flow returns may come from any of its jobs.
       let isOwn = writer.job == job && (writer.rule.isCommand || writer.inner.isEmpty)
-      let isBlank = writer.hasList && definition.hasStrictOutputs && one.text?.isEmpty == true
+      let isBlank =
+        one.text == "" && !stored[one.writers[0]].outputs.contains { $0.key == one.name }
       var offer = Offer(
         origin: .output, name: one.name, value: isBlank ? .null : one.text.map(JSON.string),
         overrides: definition.inheritsValues, isOwn: isOwn,

@@ -117,7 +117,8 @@ extension StateMachine {
     let all =
       flow.source.kind == .steps
       ? StepOutput.merged(
-        withBlankOutputs(members, definition, options.parent), among: members.indices.reversed(),
+        withBlankOutputs(members, among: Array(members.indices), definition, options.parent),
+        among: members.indices.reversed(),
         isStrict: isStrict
       ).filter { one in
         one.text != "" || members.contains { $0.outputs.contains { $0.key == one.name } }

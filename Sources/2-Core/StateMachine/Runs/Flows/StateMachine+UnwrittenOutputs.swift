@@ -15,11 +15,11 @@ extension StateMachine {
     let undone = definition[step: part.step].undoes
     let steps = flow.members.ancestors(of: index).map { flow.members[$0] }
     if isCleanupPart(part) { return steps.last { $0.hasFailed && undone.contains($0.name) }?.name }
-    // The writer may be a step whose items had nothing to report.
-    func hasSilentItems(_ step: FlowMember) -> Bool {
-      step.hasCompletedItems ? step.outputs.isEmpty : step.inner.contains(where: hasSilentItems)
+    // The writer may be a step that had no items today.
+    func hadNoItems(_ step: FlowMember) -> Bool {
+      step.hadEmptyList || !step.hasList && step.inner.contains(where: hadNoItems)
     }
-    if steps.contains(where: hasSilentItems) { return nil }
+    if steps.contains(where: hadNoItems) { return nil }
     return steps.last { $0.hasCompleted && !$0.hasList }?.name
   }
 
@@ -69,23 +69,38 @@ extension StateMachine {
     }
   }
 
-  /// Returns the outputs that a step's items visibly write, but for which none had a value.
-  func blankOutputs(of step: FlowMember, _ definition: FlowDefinition?, _ run: RecordID) -> [String]
+  /// Returns the outputs that the items of a step or of its sub-flow visibly write, but for which
+  /// none had a value.
+  func blankOutputs(of step: FlowMember, _ definition: FlowDefinition?, _ run: RecordID)
+    -> Set<String>
   {
-    guard step.hasCompletedItems, definition?.hasStrictOutputs == true else { return [] }
+    guard step.hasCompleted, step.hasList || step.inner.first?.kind == .steps,
+      definition?.hasStrictOutputs == true
+    else { return [] }
+    let written = step.outputs.map(\.key) + step.trace.unusableOutputs
+    guard step.hasList else {
+      let inner = version(ofPart: step.job, in: run).flatMap {
+        jobs[version: $0].definition.policy.flow?.value
+      }
+      return Set(step.inner.flatMap { blankOutputs(of: $0, inner, run) }).subtracting(written)
+    }
     var single = step
     (single.hasList, single.inner) = (false, [])
-    return unwritten(by: single, of: definition, isStrict: true, run)
-      .subtracting(step.trace.unusableOutputs).sorted()
+    return unwritten(by: single, of: definition, isStrict: true, run).subtracting(written)
   }
 
-  /// Makes the blank outputs empty, so that an earlier value of the same name does not take their place.
-  func withBlankOutputs(_ steps: [FlowMember], _ definition: FlowDefinition?, _ run: RecordID)
-    -> [FlowMember]
-  {
+  /// Makes the blank outputs of some steps empty, so that an earlier value of the same name does not take
+  /// their place. They yield to the value of a parallel step.
+  func withBlankOutputs(
+    _ steps: [FlowMember], among indexes: [Int], _ definition: FlowDefinition?, _ run: RecordID
+  ) -> [FlowMember] {
     var all = steps
-    for (index, step) in steps.enumerated() where step.hasCompletedItems {
-      all[index].outputs += blankOutputs(of: step, definition, run).map { Label($0, "") }
+    for index in indexes {
+      let blank = blankOutputs(of: steps[index], definition, run)
+      if blank.isEmpty { continue }
+      let others = Set(indexes).subtracting(steps.ancestors(of: index))
+      let taken = others.flatMap { steps[$0].outputs.map(\.key) }
+      all[index].outputs += blank.subtracting(taken).sorted().map { Label($0, "") }
     }
     return all
   }
