@@ -346,7 +346,8 @@ extension JobHealth {
       let check =
         subject.isEmpty
         ? "Check whether the job has caught up with 'clusterctl execution list --job \(job)'."
-        : "See the missed times with 'clusterctl schedule skipped \(job)/\(subject)', and backfill them."
+        : "See the missed times with 'clusterctl schedule skipped \(job)/\(subject)'. "
+          + "Backfill only those for which no later run has made up."
       return ("\(runs) missed or delayed because the cluster was unavailable", check)
     case "EVENT":
       let list = "'clusterctl event list --system --name listener.stopped'"
