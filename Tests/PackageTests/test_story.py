@@ -43,10 +43,10 @@ KEY = "etc/carillon/keys"
 CERTIFICATES, SETTINGS, USE = manual("Three machines")
 
 
-def newest_release():
-    """Returns a package with the programs of the newest release, and the files of a machine that has it."""
+def previous_release():
+    """Returns a package with the programs of the previous release, and the files of a machine that has it."""
     kits = REPOSITORY / "tools/kits"
-    programs = run(kits, "--programs", run(kits).split()[-1], cwd=REPOSITORY).split()[-1]
+    programs = run(kits, "--programs", run(kits, "--earlier").split()[-1], cwd=REPOSITORY).split()[-1]
     folder = WORK / "release"
     folder.mkdir()
     # A package must contain failover, which this test never runs and a release's programs lack.
@@ -250,9 +250,9 @@ class Story(unittest.TestCase):
         self.replace()
         self.recover_and_restore()
 
-    def test_a_cluster_that_begins_with_the_newest_release(self):
+    def test_a_cluster_that_begins_with_the_previous_release(self):
         """Its nodes cannot change their addresses, so it begins with three machines."""
-        self.layers = newest_release()
+        self.layers = previous_release()
         self.three_machines()
         self.five_machines()
         self.upgrade(DEB)

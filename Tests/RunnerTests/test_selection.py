@@ -24,6 +24,7 @@ class Clone(unittest.TestCase):
         shutil.copytree(ROOT / "tools", self.root / "tools")
         shutil.copytree(ROOT / ".ci", self.root / ".ci")
         self.git("init", "--initial-branch=main")
+        self.set_version("0.12.0-dev")
         self.commit("Sources/2-Core/Raft/Election.swift")
         self.git("clone", ".", folder / "clone")
         self.root = folder / "clone"
@@ -51,6 +52,10 @@ class Clone(unittest.TestCase):
         with path.open("a") as file:
             file.write(text)
         return path
+
+    def set_version(self, version):
+        path = self.write("Sources/1-Values/Units/Release.swift")
+        path.write_text(f'  public static let version = "{version}"\n')
 
     def commit(self, name):
         self.write(name)
@@ -133,11 +138,15 @@ class Selection(Clone):
                 text = f"#!/bin/sh\necho ran {kit} {script}\n"
                 self.write(f"Tests/ReleaseTests/{kit}/{script}", text).chmod(0o755)
         kits = "--step kit-one --step kit-two --step kit-three --no-setup".split()
-        for sample, flags, upgraded in (
-            ("0", ["--short"], ["one", "three"]),
-            ("1", ["--short"], ["two", "three"]),
-            ("1", [], ["one", "two", "three"]),
+        for version, sample, flags, upgraded in (
+            ("0.12.0-dev", "0", ["--short"], ["one", "three"]),
+            ("0.12.0-dev", "1", ["--short"], ["two", "three"]),
+            ("0.12.0-dev", "1", [], ["one", "two", "three"]),
+            # A release is not upgraded from itself.
+            ("0.11.0", "1", ["--short"], ["one", "two"]),
+            ("0.11.0", "1", [], ["one", "two"]),
         ):
+            self.set_version(version)
             output = self.output("tools/test", *kits, *flags, CARILLON_SAMPLE=sample)
             self.assertCountEqual(re.findall(r"^ran (\w+) rolling", output, re.M), upgraded)
             self.assertEqual(len(re.findall(r"^ran \w+ check", output, re.M)), 3)

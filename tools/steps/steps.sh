@@ -3,6 +3,7 @@
 
 bin=.build/debug
 mapfile -t kits < <(tools/kits)
+mapfile -t earlier_kits < <(tools/kits --earlier)
 
 # The test targets that every tools/test runs.
 core_targets=(TidyTests AdviceTests RaftTests JournalTests StorageTests CronTests SchedulerTests ReplicaTests ReleasedLogTests)
@@ -315,15 +316,16 @@ find_programs() {
 }
 
 # is_upgraded_from KIT: succeeds if this run tests upgrades from the kit's release. A short run tests those from the
-# newest release, and from one older release that the commit hash selects.
+# previous release, and from one older release that the commit hash selects.
 is_upgraded_from() {
-  local older=$((${#kits[@]} > 1 ? ${#kits[@]} - 1 : 1))
-  [ "$full" = yes ] || is_among "${1##*/}" "${kits[-1]##*/}" "${kits[$(sample_below $older)]##*/}"
+  local older=$((${#earlier_kits[@]} > 1 ? ${#earlier_kits[@]} - 1 : 1)) from=("${earlier_kits[@]}")
+  [ "$full" = yes ] || from=("${from[-1]}" "${from[$(sample_below $older)]}")
+  is_among "${1##*/}" "${from[@]##*/}"
 }
 
 for kit in "${kits[@]}"; do
   describe "kit-${kit##*/}" slow releases "an earlier release: its data, clients and commands, and its kit's upgrade" \
-    "$([ "$kit" = "${kits[-1]}" ] || echo "the upgrade, which the older kits otherwise run in turn")"
+    "$(is_among "$kit" "${earlier_kits[-1]}" "${kits[-1]}" || echo "the upgrade, which the older kits otherwise run in turn")"
 done
 step_kit() {
   local kit=Tests/ReleaseTests/$1 old
@@ -332,16 +334,16 @@ step_kit() {
     export WEED
   fi
   tests own_network env PYTHON="$PWD/Tests/ReleaseTests/python" tools/steps/check-kit "$kit" $bin
-  is_upgraded_from "$1" || { echo "this sample tests the rolling upgrade of another kit"; return; }
+  is_upgraded_from "$1" || { echo "this run tests the rolling upgrades of other kits"; return; }
   find_programs "$1" "the rolling upgrade" || return 0
   tests own_network env OLD="$old" "$kit/rolling" $bin
 }
 
-describe upgrade slow releases "rolling upgrades while flows run, and from the newest release under every write method" \
+describe upgrade slow releases "rolling upgrades while flows run, and from the previous release under every write method" \
   "both from every release"
 step_upgrade() {
-  local kit old from=("${kits[@]}")
-  [ "$full" = yes ] || from=("${kits[-1]}")
+  local kit old from=("${earlier_kits[@]}")
+  [ "$full" = yes ] || from=("${from[-1]}")
   for kit in "${from[@]}"; do
     echo "from ${kit##*/}"
     find_programs "$kit" "the upgrade under every write method" || continue

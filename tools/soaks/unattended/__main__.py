@@ -39,7 +39,7 @@ def package(source: Path, work: Path) -> Path:
 def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: ExitStack) -> None:
     work = Path(tempfile.mkdtemp(dir=folder))
     cleanup.callback(subprocess.call, ["rm", "-rf", "--one-file-system", str(work)])
-    kit = Path(kits()[-1])
+    kit = Path(kits("--earlier")[-1])
     old = package(options.old or Path(kits("--programs", str(kit))[0]), work)
     new = package(options.bin, work)
     root = os.environ.setdefault("CARILLON_TEST_ROOT", str(ROOT / ".build/bare-root"))
@@ -76,7 +76,7 @@ def soak(options: argparse.Namespace, folder: Path, report: Report, cleanup: Exi
 def main() -> int:
     parser = Parser("tools/soak unattended", description=unattended.__doc__)
     add = parser.add_argument
-    add("--old", type=Path, help="the newest release's programs or package (default: its kit's)")
+    add("--old", type=Path, help="the previous release's programs or package (default: its kit's)")
     add("--bin", type=Path, help="the directory with the programs to upgrade to, or their package")
     add("--seconds", type=positive, default=7200, help="how long the schedules run (default 7200)")
     add("--seed", type=positive, default=int(time.time()), help="the seed of the faults")
