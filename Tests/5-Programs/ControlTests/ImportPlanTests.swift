@@ -55,6 +55,19 @@ import Units
     try hosts.load("a:web:p4 b:db:p5 --source=production")
   }
 
+  @Test(arguments: ["deploy", "", "other"])
+  func aHandAddedHostTakesNoAccountFromItsSource(user: String) throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web c:web --with=user=deploy")
+    hosts.stored["c"]?.labels = []
+    hosts.stored["c"]?.connection?.options = [Label]().setting([Label("user", user)])
+    try hosts.load("a:web b:web c:web")
+    #expect(hosts.warnings.count == (user == "other" ? 1 : 0))
+    try hosts.load("a:web b:web c:web d:web")
+    let users = ["c", "d"].map { hosts.stored[$0]?.connection?.options["user"] }
+    #expect(users == [user == "other" ? "other" : "deploy", "deploy"])
+  }
+
   @Test func aSecondSourceNamesTheJobsThatGetItsHosts() throws {
     var hosts = Hosts()
     try hosts.load("a:web b:db --source=staging")

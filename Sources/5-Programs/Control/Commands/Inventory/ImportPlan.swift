@@ -32,7 +32,8 @@ struct ImportPlan {
     var skipped = inventory.skipped
     for entry in inventory.hosts {
       let old = stored[entry.name]
-      guard let host = try definition(of: entry, over: old ?? template, flags) else {
+      guard let host = try definition(of: entry, over: old?.joining(template) ?? template, flags)
+      else {
         skipped.append((entry.name, Array(AddHostRequest(labels: entry.labels).groups)))
         continue
       }
@@ -213,7 +214,7 @@ struct ImportPlan {
     where ["user", "become"].contains(one.key) && defaults.contains(one) && !current.contains(one) {
       notes.add(
         """
-        skipped, because the host no longer has \(one.key)=\(one.value), which an earlier import set: \
+        skipped, because the host does not have \(one.key)=\(one.value), which an earlier import set: \
         choose its account with 'clusterctl host update NAME --with \(one.key)=ACCOUNT'
         """, about: host.host)
       return nil
@@ -303,6 +304,20 @@ extension AddHostRequest {
 
   fileprivate static func address(_ name: String, _ options: [Label]) -> [String] {
     [options["host"] ?? name, options["port"] ?? "22", options["jump"] ?? ""]
+  }
+
+  /// Gives a host without a source the options that its new source remembers. It would otherwise lose
+  /// its own, and later hosts would no longer inherit them.
+  fileprivate func joining(_ template: AddHostRequest?) -> AddHostRequest {
+    guard let template, source.isEmpty else { return self }
+    var host = self
+    host.connection = connection ?? template.connection
+    for key in AnsibleInventory.options where labels["import.\(key)"] == nil {
+      guard let value = template.labels["import.\(key)"] else { continue }
+      host.labels.append(Label("import.\(key)", value))
+      if host.connection?.options[key] == nil { host.connection?.options.append(Label(key, value)) }
+    }
+    return host
   }
 
   /// Whether the change looks like the work of a second inventory that lists the same host.
