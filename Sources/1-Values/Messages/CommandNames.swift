@@ -21,8 +21,8 @@ public struct CommandNames: Hashable, Sendable {
     var (optional, printed) = (Set<String>(), Set<String>())
     var (redirectsGroup, isOpaque) = (false, command.utf8.starts(with: "#!".utf8))
     for statement in Bytes(command.utf8).split(whereSeparator: "\n;&|(".utf8.contains) {
-      var words = statement.split(whereSeparator: " \t\"'".utf8.contains)
-        .drop { word in Self.keywords.contains { $0.utf8.elementsEqual(word) } }
+      let all = statement.split(whereSeparator: " \t\"'".utf8.contains)
+      var words = all.drop { word in Self.keywords.contains { $0.utf8.elementsEqual(word) } }
       guard let first = words.popFirst(), first.first != UInt8(ascii: "#") else { continue }
       func begins(with names: String...) -> Bool { names.contains { $0.utf8.elementsEqual(first) } }
       var used: Set<String> = []
@@ -35,7 +35,7 @@ public struct CommandNames: Hashable, Sendable {
       if used.contains(output), !begins(with: "echo", "printf") { redirectsGroup = true }
       // What is left of `export $(cat FILE)` ends with `$`.
       let exportsAny =
-        statement.drop { $0 == 0x20 }.starts(with: "export ".utf8)
+        all[..<words.startIndex].contains { $0.elementsEqual("export".utf8) }
         && ([first] + words).contains { $0.elementsEqual("$".utf8) || $0.starts(with: "`".utf8) }
       if begins(with: ".", "source", "eval") || exportsAny { isOpaque = true }
       if let name = Self.name(in: first, before: "=") { optional.insert(name) }

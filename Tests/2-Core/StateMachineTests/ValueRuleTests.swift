@@ -284,6 +284,7 @@ import Units
       ("rm -r /data/${part:-none}", true),
       ("jq '1 as $part | $part'", true), (". ./env; echo $part", true),
       ("IFS= read -r part; echo $part", true), ("export A=1 $(cat env); echo $part", true),
+      ("if [ -f env ]; then export $(cat env); fi; echo $part", true),
       ("echo $PART $1 $no_proxy", true), ("echo \"$(awk \"a\" '{print $part}')\"", true),
     ], ["use:mk", "use when=always undoes=mk"])
   mutating func aStepDoesNotRunWithoutTheOutputOfAScript(
