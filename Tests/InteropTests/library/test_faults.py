@@ -48,6 +48,13 @@ worker = carillon.Worker(drain_time=0, capture_output=False)
 worker.handler("pool")(lambda context: print("started", flush=True) or time.sleep(context.payload))
 worker.run()
 """
+FLUSHER = """
+import threading, time, carillon
+worker = carillon.Worker(drain_time=0, capture_output=False)
+worker.handler("pool")(lambda context: print("started", flush=True) or time.sleep(context.payload))
+worker.run()
+threading.Thread(target=lambda: time.sleep(3) or print("cleanup", flush=True)).start()
+"""
 FORKER = """
 import os, time
 from carillon._work import signals
@@ -139,7 +146,7 @@ class Faults(FaultCase):
         self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
 
     def test_the_threads_of_an_abandoned_handler_do_not_outlive_a_signal(self):
-        for program in POOL, SERVER, EXIT_HOOK:
+        for program in POOL, SERVER, EXIT_HOOK, FLUSHER:
             with self.subTest(program):
                 id = self.begin("pool", 600)
                 worker = self.spawn(sys.executable, "-c", program, stdout=subprocess.PIPE)

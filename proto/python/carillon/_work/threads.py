@@ -12,6 +12,7 @@ import queue
 import sys
 import threading
 import time
+import traceback
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
@@ -87,11 +88,28 @@ def skip_threads_at_exit(loop: asyncio.AbstractEventLoop | None) -> None:
             while waits < 10 * _MAX_EXIT_SECONDS:
                 probe.submit(time.sleep, 0.1).result()
                 waits += waits_in_loop()
-        if not has_joined.wait(_MAX_EXIT_SECONDS):
-            logger.warning("exiting, because a handler is still running after the drain time")
-            os._exit(0)
+        while True:
+            must_wait = _has_program_threads()
+            if has_joined.wait(_MAX_EXIT_SECONDS):
+                return
+            if not must_wait:
+                logger.warning("exiting, because a handler is still running after the drain time")
+                os._exit(0)
 
     threading.Thread(target=watch, name="carillon_exit", daemon=True).start()
+
+
+def _has_program_threads() -> bool:
+    """Whether the interpreter waits for a thread that neither belongs to an executor nor joins one."""
+    frames = sys._current_frames()
+    return any(
+        not any(
+            frame.f_globals.get("__name__") == ThreadPoolExecutor.__module__
+            for frame, _ in traceback.walk_stack(frames[thread.ident])
+        )
+        for thread in threading.enumerate()
+        if not thread.daemon and thread is not threading.main_thread() and thread.ident in frames
+    )
 
 
 class _Collector:
