@@ -74,7 +74,7 @@ class AbsentHosts(NodeCase):
         file.write_text(host("export").replace(" become: root", " become: app"))
         host("apply", "-f", str(file), "--no-wait")
         refusal = self.ctl("host", "import", str(inventory), "--no-wait", status=65).stderr
-        self.assertIn("no longer has become=root", refusal)
+        self.assertIn("does not have become=root", refusal)
         for become in {"become": "app"}, {}:
             host("import", str(inventory), "--with", "become=root", "--no-wait")
             host("update", "far", "--with", f"become={become.get('become', '')}", "--no-wait")
