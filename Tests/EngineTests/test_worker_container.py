@@ -99,9 +99,10 @@ class Workers(DockerTest):
         options = ["--env=TZ=Asia/Tokyo", "--env=PATH=/opt/bin:/usr/local/bin:/usr/bin:/bin"]
         for flags, zone in ([], "Asia/Tokyo"), (["--worker-environment=PATH"], ""):
             worker = self.start(*flags, options=options).await_health()
-            seen = self.cluster.run_command('echo "$TZ ${PATH%%:*} $CARILLON_TOKEN."')
+            seen = self.cluster.run_command('echo "$TZ ${PATH%%:*} $CARILLON_ENDPOINTS."; env')
             self.stop(worker)
-            self.assertEqual(seen, f"{zone} /opt/bin .\n")
+            self.assertEqual(seen.splitlines()[0], f"{zone} /opt/bin .")
+            self.assertNotIn(self.token, seen)
 
     def test_the_token_survives_a_restart(self):
         worker = self.start().await_health()
