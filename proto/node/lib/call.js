@@ -7,7 +7,7 @@ const { isAsyncFunction } = require("node:util").types;
 const { promisesIn } = require("./json");
 const { describe } = require("./text");
 const { now } = require("./time");
-const { Work } = require("./unawaited");
+const { Work, creators } = require("./unawaited");
 
 const MAX_UNAWAITED_SECONDS = 10;
 const MAX_STRAY_ERRORS = 100;
@@ -17,6 +17,8 @@ const UNFINISHED = "the handler has returned, but some of its work has not ended
 const current = new AsyncLocalStorage();
 /** @type {WeakMap<object, Call>} */
 const rejectedIn = new WeakMap();
+/** @type {WeakMap<object, Call>} */
+const owners = new WeakMap();
 let isInstalled = false;
 
 const nextTurn = () => new Promise((resolve) => setImmediate(resolve));
@@ -26,6 +28,9 @@ function install() {
   const emit = process.emit;
   /** @type {any} */ (process).emit = function (/** @type {string} */ name, /** @type {any[]} */ ...values) {
     let call = name === "unhandledRejection" || name === "uncaughtException" ? current.getStore() : undefined;
+    // Newer versions of Node.js report the context that rejected the promise, such as that of a shared connection.
+    const creator = name === "unhandledRejection" && creators.get(values[1]);
+    if (creator) call = owners.get(creator) ?? call;
     // Without `awaitWork`, a program that listens for such errors decides what they mean.
     if (call && !call.options.awaitWork && this.listenerCount(name) + this.listenerCount("uncaughtException") > 0) {
       call = undefined;
@@ -76,6 +81,7 @@ class Call {
     const { awaitWork } = this.options;
     const mayUseCallbacks = handler.length > 1 && !isAsyncFunction(handler);
     const work = awaitWork || mayUseCallbacks ? new Work("unknown") : undefined;
+    if (work && awaitWork) owners.set(work, this);
     const result = await this.#guarded(async () => {
       try {
         // A hook may call `next` from the context of other work, such as that of a connection pool.

@@ -31,6 +31,8 @@ const current = new AsyncLocalStorage();
 const resources = new Map();
 /** @type {WeakMap<object, { work: Work, parent?: object }>} */
 const promises = new WeakMap();
+/** Unlike `promises`, this keeps a promise that has settled. @type {WeakMap<object, Work>} */
+const creators = new WeakMap();
 /** @type {Function | undefined} */
 let stopPromiseHooks;
 /** The promises that were created since a promise callback last began, oldest first. @type {object[]} */
@@ -90,6 +92,7 @@ const resourceHooks = createHook({ init: onResource, destroy: ended });
 function onPromise(promise, parent) {
   const work = !isRacing && openWork();
   if (!work) return;
+  creators.set(promise, work);
   // `fetch` leaves promises of its own behind if nobody reads the response's body.
   if (work.fetchCount > 0 && isCalledByNode(stackBelow(onPromise))) return;
   promises.set(promise, { work, parent });
@@ -242,4 +245,4 @@ class Work {
   }
 }
 
-module.exports = { Work, untracked };
+module.exports = { Work, creators, untracked };
