@@ -46,7 +46,8 @@ CERTIFICATES, SETTINGS, USE = manual("Three machines")
 def previous_release():
     """Returns a package with the programs of the previous release, and the files of a machine that has it."""
     kits = REPOSITORY / "tools/kits"
-    programs = run(kits, "--programs", run(kits, "--earlier").split()[-1], cwd=REPOSITORY).split()[-1]
+    kit = run(kits, "--earlier").split()[-1]
+    programs = run(kits, "--programs", kit, cwd=REPOSITORY).split()[-1]
     folder = WORK / "release"
     folder.mkdir()
     # A package must contain failover, which this test never runs and a release's programs lack.
