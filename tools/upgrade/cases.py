@@ -586,7 +586,7 @@ CONSOLE: list[Case] = [
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
     ("AccessService.CreateBinding", "|UNIMPLEMENTED|FIELD_INVALID", {"binding": {"principal": "lead-~", "role": "APPROVER"}}),
     ("AccessService.CreateBinding", "|UNIMPLEMENTED|FIELD_INVALID", {"binding": {"principal": "desk-~", "role": "RUNNER"}}),
-    ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED", {"binding": {
+    ("AccessService.CreateBinding", "FIELD_INVALID|UNIMPLEMENTED|FIELD_INVALID", {"binding": {
         "principal": "desk-~", "role": "BACKUP", "names": ["a"]}}),
     # Release 0.1.0 knows no commands, and reports a missing handler.
     ("JobService.CreateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"validate_only": True, "job": {

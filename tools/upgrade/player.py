@@ -115,7 +115,9 @@ class OldBuild:
     def allowed(self, case: tuple[str, int], expected: str, answer: Answer) -> str:
         """Records the answer, and removes UNIMPLEMENTED from `expected` if the case is implemented."""
         current, separator, earlier = expected.partition("|UNIMPLEMENTED")
-        if separator and fits(answer, current) and not os.path.exists(self.upgrading):
+        # An earlier release may give the same reason because it does not know a value.
+        is_implemented = fits(answer, current) and not (earlier and fits(answer, earlier[1:]))
+        if separator and is_implemented and not os.path.exists(self.upgrading):
             self.implemented.add(case)
         return current + earlier if case in self.implemented else expected
 

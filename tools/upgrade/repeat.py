@@ -45,10 +45,14 @@ def without_wording(value: Any) -> Any:
 
 
 def held(method: str, answer: list[Any]) -> list[Any]:
-    """Returns the response without what may change: wording, and the next run after a creation."""
+    """Returns the response without what is not stored: wording, a place in line, and the next run."""
     held: list[Any] = without_wording(json.loads(json.dumps(answer)))
     if isinstance(held[3], dict) and method.endswith((".CreateJob", ".CreateSchedule")):
         held[3].pop("next_run_time", None)
+    if isinstance(held[3], dict) and (waiting := held[3].get("waiting")):
+        waiting.pop("behind", None)
+        if waiting.get("reason") == "POOL":
+            waiting.pop("on", None)
     return held
 
 
