@@ -23,7 +23,8 @@ final class Program: Sendable {
       try Data().write(to: URL(filePath: log))
     }
     let file = try #require(FileHandle(forWritingAtPath: log))
-    try file.seekToEnd()
+    // Several processes share the file, and `cat` would not lock its offset.
+    try #require(fcntl(file.fileDescriptor, F_SETFL, O_APPEND) == 0)
     let process = Process()
     process.executableURL = URL(filePath: path)
     process.arguments = arguments
