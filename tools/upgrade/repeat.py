@@ -49,7 +49,7 @@ def held(method: str, answer: list[Any]) -> list[Any]:
     held: list[Any] = without_wording(json.loads(json.dumps(answer)))
     if isinstance(held[3], dict) and method.endswith((".CreateJob", ".CreateSchedule")):
         held[3].pop("next_run_time", None)
-    if isinstance(held[3], dict) and (waiting := held[3].get("waiting")):
+    if isinstance(held[3], dict) and isinstance(waiting := held[3].get("waiting"), dict):
         waiting.pop("behind", None)
         if waiting.get("reason") == "POOL":
             waiting.pop("on", None)
