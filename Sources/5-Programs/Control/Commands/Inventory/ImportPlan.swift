@@ -306,8 +306,8 @@ extension AddHostRequest {
     [options["host"] ?? name, options["port"] ?? "22", options["jump"] ?? ""]
   }
 
-  /// Gives a host without a source the options that its new source remembers. It would otherwise lose
-  /// its own, and later hosts would no longer inherit them.
+  /// Gives a host without a source the options that its new source remembers, because new hosts inherit
+  /// only what all hosts of a source share.
   fileprivate func joining(_ template: AddHostRequest?) -> AddHostRequest {
     guard let template, source.isEmpty else { return self }
     var host = self
