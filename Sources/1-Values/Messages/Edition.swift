@@ -81,7 +81,10 @@ extension Job {
     job.awaitWork = !handler.isEmpty && (module.isEmpty || isSetByCode) ? full.awaitWork : awaitWork
     let hasLauncher = !launcher.isEmpty || steps.contains { !$0.launcher.isEmpty }
     job.interruptionUsesRetry = hasLauncher ? full.interruptionUsesRetry : interruptionUsesRetry
-    if !steps.contains(where: { $0.when == .failure }) { job.cleanupScope = cleanupScope }
+    let maySkipCleanup = steps.contains {
+      $0.when == .failure || $0.isCleanup && $0.condition != ""
+    }
+    if !maySkipCleanup { job.cleanupScope = cleanupScope }
     // In a job file of edition 2027, a target without a mode would select many hosts.
     if target?.mode == .unspecified { job.target?.mode = .one }
     guard edition == .none else { return job }

@@ -153,6 +153,7 @@ import Units
         (step.when, step.forEach) = (pick(.unspecified, .failure, .always), pick("", "/payload"))
         (step.on, step.retries) = (pick("", "", "a = b"), pick(nil, 1))
         (step.spread, step.shareWorkspace) = (flag(), flag())
+        step.condition = pick("", "params.p = a")
         step.undoesNothing = step.isCleanup && (job.edition != nil || pick(true, false))
         job.steps.append(step)
       }
@@ -188,7 +189,11 @@ import Units
     if job.launcher.isEmpty { job.interruptionUsesRetry = nil }
     if job.handler.isEmpty { job.awaitWork = nil } else { job.sshHosts = nil }
     if job.module.isEmpty || !["a.ts", "a.js#f"].contains(job.handler) { job.exactIntegers = nil }
-    if !job.steps.contains(where: { $0.when == .failure }) { job.cleanupScope = .unspecified }
+    if !job.steps.contains(where: {
+      $0.when == .failure || $0.when == .always && $0.condition != ""
+    }) {
+      job.cleanupScope = .unspecified
+    }
     if job.steps.isEmpty {
       (job.mayMove, job.inheritValues, job.strictOutputs, job.repeatOnChange) = (nil, nil, nil, nil)
     }

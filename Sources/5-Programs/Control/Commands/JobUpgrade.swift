@@ -28,7 +28,7 @@ struct JobUpgrade: ClusterCommand {
     "inheritValues": "steps get all parameters and outputs, and outputs win",
     "strictOutputs": "an ambiguous or missing output fails a step",
     "repeatOnChange": "a requeue also repeats the steps whose inputs change",
-    "cleanupScope": "failure steps wait for the outcome of the whole run",
+    "cleanupScope": "failure steps wait for the run's outcome, and skipped cleanup skips nothing",
     "includeParts": "only the event of a whole multi-host run starts the job",
     "sshHosts": "all hosts, or a selector that only excludes, includes the SSH hosts",
     "interruptionUsesRetry": "an interrupted launcher is repeated without using a retry",
