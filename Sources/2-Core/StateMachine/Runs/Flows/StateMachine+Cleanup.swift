@@ -24,8 +24,7 @@ extension StateMachine {
     if owesCleanup(id) || waitsForParts && flow.members.contains(where: { $0.status == .open }) {
       if flow.progress.stop == nil {
         let above = flows[flow.source.options.parent]
-        let hasOuterFailure = flow.source.options.endsAsOneRun && above?.outcome == .failed
-        if state != .cancelled || flow.outcome == .failed || hasOuterFailure {
+        if state != .cancelled || flow.outcome == .failed || hasOuterFailure(flow) {
           stop.outcome = .failed
         }
         if state == .timeout || above?.progress.stop?.outcome == .timeout {
@@ -60,6 +59,15 @@ extension StateMachine {
     return true
   }
 
+  /// Returns whether an enclosing flow has failed. Another host counts only if its failure ends the run.
+  private func hasOuterFailure(_ flow: Flow) -> Bool {
+    guard flow.source.options.endsAsOneRun, let above = flows[flow.source.options.parent] else {
+      return false
+    }
+    let isOnItsOwn = above.source.kind == .hosts && above.source.policy != .failParent
+    return isOnItsOwn ? hasOuterFailure(above) : above.outcome == .failed
+  }
+
   /// Returns whether an ordinary step has failed a flow and no ordinary step will continue, or the same
   /// holds for a nested flow whose failure will fail this one.
   private func isCleaningUpAfterFailure(_ id: RecordID) -> Bool {
@@ -81,10 +89,16 @@ extension StateMachine {
   /// Returns whether a cleanup step at any depth has yet to end, or to pass its failure up to this flow.
   func owesCleanup(_ id: RecordID) -> Bool {
     guard let flow = flows[id] else { return false }
+    func isPlanned(_ part: FlowMember) -> Bool {
+      !part.isOver && (part.rule.isCleanup || part.inner.contains(where: isPlanned))
+    }
     return flow.members.contains { member in
       if member.rule.isCleanup { return !member.isOver }
-      return member.status == .open
-        && (flows[member.execution]?.hasFailedCleanup == true || owesCleanup(member.execution))
+      guard member.status == .open, let inner = flows[member.execution] else { return false }
+      // A requeued sub-flow may still get its turn, and then cleans up the work that it has kept.
+      let isWaiting = inner.source.options.endsAsOneRun && !inner.progress.hasMembers
+      return inner.hasFailedCleanup || owesCleanup(member.execution)
+        || isWaiting && inner.source.options.plan.contains(where: isPlanned)
     }
   }
 

@@ -206,17 +206,22 @@ extension StateMachine {
       ($0.ranOn, $0.site, $0.awaySince) = (host, site.map(Boxed.init), .epoch)
       $0.ranOnEphemeral = isEphemeral
     }
-    // A sub-flow, or a step with items, runs where its first part does.
+    // A sub-flow, or a step with items, runs where its first part does, until all its work has moved.
     var part = options
     while part.siteOwner != .none, let above = flows[part.parent]?.source.options,
-      let index = above.memberIndex, flows[above.parent]?.members[index].ranOn.isEmpty == true,
-      !above.step.isEmpty
+      let index = above.memberIndex, let old = flows[above.parent]?.members[index].ranOn,
+      !above.step.isEmpty, old.isEmpty || hasLeft(old, part.parent, for: host)
     {
       flows.update(member: index, of: above.parent, &output) {
         ($0.ranOn, $0.ranOnEphemeral) = (host, isEphemeral)
       }
       part = above
     }
+  }
+
+  private func hasLeft(_ old: String, _ id: RecordID, for new: String) -> Bool {
+    !new.isEmpty && !old.utf8.elementsEqual(new.utf8)
+      && flows[id]?.members.contains { $0.ranOn.utf8.elementsEqual(old.utf8) } == false
   }
 
   /// Decides what happens to a part for which its host has no worker now.

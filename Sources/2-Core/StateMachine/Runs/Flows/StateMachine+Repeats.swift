@@ -125,9 +125,13 @@ extension StateMachine {
   /// - Returns: false if the flow has to end, because a cleanup step failed or an approval is missing.
   mutating func repeatFlow(_ slot: Int32, _ output: inout ApplyOutput) -> Bool {
     let id = executions[slot].id
-    guard let flow = flows[id], !flow.hasFailedCleanup,
-      flow.cleansUpFirst || !flow.members.contains(where: \.isRejected)
-    else { return false }
+    guard let flow = flows[id] else { return false }
+    // While cleanup runs first, the other failures are those of the earlier run.
+    let mustEnd =
+      flow.cleansUpFirst
+      ? flow.members.contains { $0.hasFailedCleanup && $0.trace.mark == .cleansUpFirst }
+      : flow.members.contains { $0.hasFailedCleanup || $0.isRejected }
+    guard !mustEnd else { return false }
     let options = flow.source.options
     guard let plan = planner(for: id)?.resume(flow.closedMembers, from: []) else { return false }
     var members = stepMembers(of: slot, flow.source, after: plan.members)

@@ -129,13 +129,13 @@ extension StepRepeats {
     var plan = directPlan
     guard planner.followsSixRules else { return plan }
     plan.gates += gates
-    let first = cleanupsToRunFirst
+    let (first, direct) = (cleanupsToRunFirst, plan)
     guard !first.isEmpty else { return plan }
     var alone = self
     alone.runAlone(first)
     plan.members = alone.directPlan.members
     for index in first { plan.members[index].trace.mark = .cleansUpFirst }
-    if let step = from.first.flatMap(index(of:)) { plan.members[step].trace.mark = .requested }
+    guard plan.members.markRequested(from) else { return direct }
     let parts = first.map {
       RequeuePlan.Part(path: steps[$0].name, runs: true, reason: .cleansUpFirst)
     }
@@ -150,13 +150,13 @@ extension StepRepeats {
       planner.hasLostFiles($0) || planner.hasLostHost($0)
         || !$0.ranOn.isEmpty && !planner.machine.knows(host: $0.ranOn)
     }
-    guard from.count <= 1, !isLost, steps.indices.contains(where: doesWork) else { return [] }
+    guard !isLost, steps.indices.contains(where: doesWork) else { return [] }
     var unplanned = self
     unplanned.decisions = decisions.map { _ in Decision() }
     return steps.indices.filter { index in
       let step = steps[index]
       // A step that lacked a value would only fail again.
-      guard old[index]?.isFailure == true, old[index]?.execution != RecordID.none,
+      guard old[index]?.isFailure == true, old[index]?.lackedValue == false,
         !step.undoesNothing, unplanned.canRunAlone(index)
       else {
         return false
@@ -208,7 +208,36 @@ extension RequeuePlanner {
   }
 }
 
+extension [FlowMember] {
+  /// Marks the step at which a run continues after its cleanup. Returns false if there is no such step.
+  fileprivate mutating func markRequested(_ path: ArraySlice<String>) -> Bool {
+    guard let name = path.first else { return true }
+    guard let step = firstIndex(where: { $0.kind == .steps && $0.name == name }) else {
+      return false
+    }
+    guard path.count == 1 else { return self[step].inner.markRequested(path.dropFirst()) }
+    self[step].trace.mark = .requested
+    return true
+  }
+}
+
 extension FlowMember {
+  /// The path that `markRequested` has marked, beginning with this step.
+  var requestedPath: ArraySlice<String>? {
+    guard trace.mark != .requested else { return [name] }
+    guard inner.first?.kind == .steps else { return nil }
+    for step in inner {
+      if let path = step.requestedPath { return [name] + path }
+    }
+    return nil
+  }
+
+  /// Whether the member, or one of its steps or items, has failed without getting an execution.
+  var lackedValue: Bool {
+    hasFailed && kind != .hosts && execution == .none
+      || inner.contains { $0.isFailure && $0.state == .failed && $0.lackedValue }
+  }
+
   /// Whether the member or one of its parts has written an output or a result.
   fileprivate var hasValues: Bool {
     !outputs.isEmpty || trace.result != 0 && hasCompleted || inner.contains(where: \.hasValues)

@@ -54,6 +54,7 @@ struct StepRepeats {
     }
     let cleanups = earlier.indices.filter {
       earlier[$0].rule.isCleanup && earlier[$0].execution != .none
+        && !(planner.followsSixRules && earlier[$0].lackedValue && !earlier[$0].hasStarted)
     }
     .map { (member: earlier[$0], before: earlier.ancestors(of: $0).map { earlier[$0] }) }
     let lost = steps.indices.filter { old[$0].map(planner.hasLostFiles) == true }
@@ -106,7 +107,11 @@ struct StepRepeats {
 
   /// Applies the rules that concern only the step itself.
   private mutating func decideAlone(_ index: Int, precedesKept: Bool) {
-    let from = old[index]?.trace.mark == .requested ? [steps[index].name] : from
+    var from = from
+    // A mark inside the step also takes effect when `from` leads there.
+    if let path = old[index]?.requestedPath, path.count == 1 || from.first != steps[index].name {
+      from = path
+    }
     let isRequested = from.first == steps[index].name
     if isRequested {
       decisions[index] = Decision(
