@@ -47,6 +47,20 @@ import Testing
       reaching: Set(corrections.map(\.rawValue) + ["sameToTheEnd"]))
   }
 
+  @Test(
+    arguments: [
+      ("cleanup follows a sub-flow that has moved", .model, 777),
+      ("cleanup follows items that have moved", .model, 1316),
+      ("a cancelled run waits for the cleanup of a queued sub-flow", .model, 1217),
+      ("a cleanup job that lacked a value does not run first", .rewrites, 54),
+      ("cleanup runs first in a requeue from an inner step", .rewrites, 566),
+      ("a failed message does not end a run after its first cleanup", .rewrites, 949),
+      ("an upgraded job keeps skipping the steps after a skipped always step", .release, 140),
+    ] as [(String, GraphCheck, UInt64)])
+  func rareSituationsFollowTheRules(situation: String, check: GraphCheck, seed: UInt64) {
+    expectSuccess(of: check, seeds: [seed], reaching: [])
+  }
+
   @Test func equalSeedsGiveEqualHistories() {
     #expect(GraphCheck.model.run(seed: 2).history == GraphCheck.model.run(seed: 2).history)
   }

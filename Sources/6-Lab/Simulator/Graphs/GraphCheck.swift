@@ -30,19 +30,9 @@ package enum GraphCheck: String, CaseIterable, Sendable {
     let graph = StepGraph(self == .rewrites ? .of2027 : .none, &random)
     let steps = graph.jobs[StepGraph.top]?.steps.filter { !$0.isCleanup }.map(\.name) ?? []
     let script = GraphScript(seed: seed, steps: steps)
+    guard self == .rewrites else { return Self.compareReleases(graph, script, mutations) }
     let original = script.play(graph, mutations)
     report.history = original.history
-    guard self == .rewrites else {
-      var old = script.play(graph, version: Self.releasedVersion, mutations)
-      var (new, upgraded) = (original, graph)
-      upgraded.jobs = graph.jobs.mapValues { $0.upgraded(to: .of2027) }
-      report.compare(new, script.play(upgraded, mutations), after: "an upgrade of the jobs")
-      let raised = script.play(graph, version: Self.releasedVersion, raises: true, mutations)
-      report.compare(old.runs(before: 1), raised, after: "an upgrade of the cluster during the run")
-      report.cases = GraphCorrection.remove(from: &old, &new, graph)
-      report.compare(old, new, after: "an upgrade of the cluster")
-      return report
-    }
     for rewrite in ["swapping steps", "extracting jobs", "extracting a sub-flow", "all rewrites"] {
       var (other, cases, isAll) = (graph, [String](), rewrite == "all rewrites")
       if isAll || rewrite.hasSuffix("sub-flow") { cases += other.extractFlow(&random) }
@@ -55,11 +45,39 @@ package enum GraphCheck: String, CaseIterable, Sendable {
       guard other.jobs != graph.jobs else { continue }
       let trace = script.play(other, mutations)
       // A requeue repeats a whole sub-flow if some of its work is gone.
-      let end = isAll || rewrite.hasSuffix("sub-flow") ? original.restart : nil
+      let restarts = [original.restart, trace.restart].compactMap(\.self)
+      let end = isAll || rewrite.hasSuffix("sub-flow") ? restarts.min() : nil
       report.compare(original.runs(before: end), trace, after: rewrite)
       report.cases.formUnion(cases)
     }
     report.cases.formUnion(original.history.flatMap { $0.split(separator: " ").map(String.init) })
+    return report
+  }
+
+  private static func compareReleases(
+    _ graph: StepGraph, _ given: GraphScript, _ mutations: StateMutations
+  ) -> Report {
+    var (script, upgraded) = (given, graph)
+    // From machine version 12 on, a target gives up a forgotten host sooner, even in an earlier run.
+    script.mayForget = graph.jobs.values.allSatisfy { $0.target == nil }
+    var new = script.play(graph, mutations)
+    var old = script.play(graph, version: releasedVersion, mutations)
+    var report = Report(history: new.history)
+    upgraded.jobs = graph.jobs.mapValues { $0.upgraded(to: .of2027) }
+    report.compare(new, script.play(upgraded, mutations), after: "an upgrade of the jobs")
+    let raised = script.play(graph, version: releasedVersion, raises: true, mutations)
+    report.compare(old.runs(before: 1), raised, after: "an upgrade of the cluster during the run")
+    report.cases = GraphCorrection.remove(from: &old, &new, graph)
+    // A cancellation hides which step only one of the versions was about to start.
+    if let (one, other) = zip(old.events, new.events).first(where: { $0 != $1 }),
+      one.kind == .endOfRun, other.kind == .endOfRun, report.violation == nil, script.mayCancel,
+      Set([one.state, other.state]) == [.cancelled, .completed]
+    {
+      script.mayCancel = false
+      let whole = compareReleases(graph, script, mutations)
+      if !whole.cases.contains("sameToTheEnd") { return whole }
+    }
+    report.compare(old, new, after: "an upgrade of the cluster")
     return report
   }
 }

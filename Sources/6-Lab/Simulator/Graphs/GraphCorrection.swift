@@ -106,11 +106,18 @@ enum GraphCorrection: String, CaseIterable {
               || earlier(step, flow).contains { isUnfinished($0.name, inRun: new.run) })
         }
     case .outcomeOfOuterFailure:
-      return isSame && old.state == .cancelled && new.state == .failed && levels(new).count > 1
+      let endsWithHost = levels(new).contains {
+        $0.flow.target != nil && $0.flow.childPolicy == .failParent
+      }
+      return isSame && old.state == .cancelled && new.state == .failed
+        && (levels(new).count > 1 || endsWithHost)
     case .cleanupFirst:
+      // Another host may start while the cleanup step holds back the work of this one.
+      let heldBack =
+        isSame ? [] : levels(old).filter { $0.flow.target != nil }.flatMap(\.flow.steps)
       return new.run > 0
-        && levels(new).contains {
-          $0.step.isCleanup && isUnfinished($0.step.name, inRun: new.run - 1)
+        && (levels(new).map(\.step) + heldBack).contains {
+          $0.isCleanup && isUnfinished($0.name, inRun: new.run - 1)
         }
     }
   }

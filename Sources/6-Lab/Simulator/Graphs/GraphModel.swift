@@ -67,7 +67,7 @@ struct GraphModel {
     let failures = flow.parts.filter(\.isFailure)
     var outcomes: [Execution.State] =
       !failures.isEmpty ? [.failed] : flow.wasCancelled ? [] : [.completed]
-    if flow.parent?.isStopped == true || flow.isOnLostHost { outcomes.append(.failed) }
+    if flow.isOnLostHost || flow.isStoppedAfterOuterFailure { outcomes.append(.failed) }
     if flow.lineage.contains(where: \.wasCancelled),
       failures.allSatisfy({ $0.execution.state == .cancelled })
     {
@@ -119,7 +119,12 @@ struct GraphModel {
     var others = Set(peers.compactMap { $0 === part ? previous : $0.work?.host }).subtracting([host]
     )
     if !part.isWork { others.subtract(forgottenHosts) }
-    if owner.job.mayMove == true, !owner.job.workspace { others.subtract(lostHosts) }
+    if owner.job.mayMove == true, !owner.job.workspace {
+      others.subtract(lostHosts)
+      // A run that has moved has left its work on several hosts, and a requeue continues on any of them.
+      let kept = peers.filter(\.node.kept).compactMap(\.work?.host)
+      if kept.contains(host) { others.subtract(kept) }
+    }
     require(others.isEmpty, part, "runs on the wrong host: its run is on \(others.sorted())")
   }
 
@@ -203,7 +208,7 @@ struct GraphModel {
     var expected: [Execution.State] =
       fails && (hasOtherCause || !flow.wasCancelled) ? [.failed] : []
     if !fails, !flow.wasCancelled { expected.append(.completed) }
-    if flow.mayBeCancelled, !flow.hasFailedCleanup { expected.append(.cancelled) }
+    if flow.mayBeCancelled, !flow.hasNewFailedCleanup { expected.append(.cancelled) }
     if flow.wasCancelled, hasOtherCause { expected.append(.failed) }
     if flow.isOnLostHost {
       expected += [.expired, .failed]
@@ -235,7 +240,8 @@ struct GraphModel {
     if step.isCleanup {
       let started = part.undone.filter(\.hasStarted)
       let hasWork =
-        step.undoes.isEmpty || part.undone.contains { $0.hasStarted || $0.old?.hasStarted == true }
+        step.undoes.isEmpty
+        || part.undone.contains { $0.mayHaveWorked || $0.old?.mayHaveWorked == true }
       let hasBegun = before.contains { $0.all.contains { $0.work != nil && !$0.node.kept } }
       mayRun = mayRun && hasWork
       mustRun =
@@ -292,7 +298,11 @@ struct GraphModel {
             .flatMap(\.all).contains { $0.isWork && $0.hasStarted && !$0.node.kept }
         }
       require(!isRequested && !isUndone, part, "is wrongly kept")
-      guard part.isCompleted, lineage.last?.isCompleted == true else { return }
+      // Repeating a failed cleanup step repeats no completed work, whatever that step writes.
+      let followsCleanup = olds.flatMap(\.before).contains {
+        $0.isCleanup && $0.isFailure || $0.hasFailedCleanup
+      }
+      guard part.isCompleted, lineage.last?.isCompleted == true, !followsCleanup else { return }
       return require(
         part.wrongValue == nil, part,
         "is kept with a stale value of \(part.wrongValue ?? "")")

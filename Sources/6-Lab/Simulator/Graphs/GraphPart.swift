@@ -24,6 +24,7 @@ final class GraphPart {
   /// The latest attempt of a command, and the outputs that its worker has last reported.
   let work: GraphWork?
   private let written: [Label]
+  private let outputNames: [String]
   let wasCancelled: Bool
   /// Whether the part is a host of a target, and its run may have given up waiting for that host.
   let isOnLostHost: Bool
@@ -50,6 +51,7 @@ final class GraphPart {
     (self.parent, self.path, leavesHost) = (parent, path, model.graph.leaves(step))
     self.old = parent == nil ? old : parent?.old?.parts.first { $0.path == path }
     (work, written) = (model.work[execution.id], model.outputs[execution.id] ?? [])
+    outputNames = model.graph.outputs(of: step)
     wasCancelled = model.cancelled.contains(execution.id)
     isOnLostHost = parent?.kind == .hosts && model.lostHosts.contains(node.host)
     while let next = nodes.first, next.depth > node.depth {
@@ -92,14 +94,30 @@ final class GraphPart {
   var hasRun: Bool { isCompleted || hasFailed }
   var isOver: Bool { node.skipped || hasRun && parts.allSatisfy(\.isOver) }
   var hasStarted: Bool { work != nil || parts.contains(where: \.hasStarted) }
+  /// A sub-flow or a list can complete without an attempt, and a flow does not show its earlier tries.
+  var mayHaveWorked: Bool {
+    hasStarted || all.contains { $0.isCompleted || $0.kind == .steps && $0.hasRun && $0.isRetried }
+  }
   var isFailure: Bool { hasFailed && isOver && (!isStep || !step.allowFailure || hasFailedCleanup) }
   var hasFailedCleanup: Bool {
     parts.contains { $0.isCleanup && $0.isFailure || $0.hasFailedCleanup }
   }
 
+  /// A requeue that repeats one cleanup step keeps the failures of the others.
+  var hasNewFailedCleanup: Bool {
+    all.dropFirst().contains { $0.isCleanup && $0.isFailure && !$0.node.kept }
+  }
+
   /// Whether the flow has a reason to cancel its ordinary parts.
   var isStopped: Bool {
     mayBeCancelled || policy == .failParent && parts.contains(where: \.isFailure)
+  }
+  /// The failure of another host counts only if it ends the run.
+  var isStoppedAfterOuterFailure: Bool {
+    guard mayBeCancelled, let parent else { return false }
+    let counts = parent.kind != .hosts || parent.policy == .failParent
+    return counts && parent.parts.contains(where: \.isFailure) || parent.isOnLostHost
+      || parent.isStoppedAfterOuterFailure
   }
   var mayBeCancelled: Bool {
     wasCancelled || isOnLostHost || !isCleanup && parent?.isStopped == true
@@ -142,10 +160,14 @@ final class GraphPart {
   }
 
   lazy var outputs: Values = {
+    // An earlier try of a sub-flow may have written them, in an execution that the flow no longer shows.
+    if kind == .command, written.isEmpty, hasFailed, isRetried {
+      return Dictionary(outputNames.map { ($0, Self.unknown) }) { $1 }
+    }
     if kind == .command { return Dictionary(written.map { ($0.key, [$0.value]) }) { $1 } }
     if kind == .steps { return Self.latest(parts) }
     return Set(parts.flatMap(\.outputs.keys)).reduce(into: [:]) { values, name in
-      let lines = parts.compactMap { $0.outputs[name] }
+      let lines = parts.map { $0.outputs[name] ?? [""] }
       let isKnown = isCompleted && lines.allSatisfy { $0.count == 1 && $0 != Self.unknown }
       values[name] = isKnown ? [lines.joined().joined(separator: "\n")] : Self.unknown
     }

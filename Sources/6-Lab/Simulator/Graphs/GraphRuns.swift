@@ -111,7 +111,7 @@ struct GraphRuns {
       ended.append(tree)
     }
     // A run that completes at the same time ends the alert.
-    if let run = ended.first(where: \.hasFailedCleanup), !ended.contains(where: \.isCompleted) {
+    if let run = ended.first(where: \.hasNewFailedCleanup), !ended.contains(where: \.isCompleted) {
       let answer = cluster.node.answer(.getJob, GetJobRequest(job: StepGraph.top))
       let health = (try? Job(decoding: answer ?? []))?.health?.state ?? .healthy
       model.require(health != .healthy, run, "has raised no alert")

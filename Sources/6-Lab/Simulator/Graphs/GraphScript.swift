@@ -44,6 +44,8 @@ struct GraphScript {
   let seed: UInt64
   /// The steps that a requeue may begin with.
   let steps: [String]
+  var mayCancel = true
+  var mayForget = true
 
   var losesHost: Bool { draw(100, "loses") < 30 }
 
@@ -87,7 +89,7 @@ struct GraphScript {
   ) {
     var (count, waits, away) = (0, 0, String?.none)
     var actions = [
-      (draw(40, "cancel \(run)"), "cancel"),
+      (mayCancel ? draw(40, "cancel \(run)") : -1, "cancel"),
       (1 + draw(8, "reload \(run)"), raises ? "raise" : "reload"),
       (losesHost && draw(3, "loss") / 2 == run ? 1 + draw(8, "lose") : -1, "lose"),
     ]
@@ -117,7 +119,7 @@ struct GraphScript {
         case "reload": cluster.reload()
         default:
           guard let host = cluster.running.last?.host else { continue }
-          if draw(3, "forgets") > 0 { away = host }
+          if draw(3, "forgets") > 0 || !mayForget { away = host }
           cluster.lose(host, forgets: away == nil)
         }
       } else if let event = start(run, on: cluster, after: events)

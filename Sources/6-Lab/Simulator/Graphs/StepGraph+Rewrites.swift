@@ -146,10 +146,14 @@ extension StepGraph {
 
     // An outer cleanup step treats the sub-flow as one piece of work on the run's host.
     let work = inside.filter { !$0.isCleanup }
+    let isContested = inside.filter(\.isCleanup).flatMap(outputs).contains { name in
+      flow.steps.count { outputs(of: $0).contains(name) } > 1
+    }
     for step in after where step.isCleanup {
       let undone = flow.undone(by: step).filter { names.contains($0.name) }
       guard undone.isEmpty || undone.count == work.count && !work.contains(where: leaves),
-        step.when == .always || !work.contains(where: \.allowFailure)
+        step.when == .always || !work.contains(where: \.allowFailure),
+        names.isDisjoint(with: step.undoes) || !isContested
       else { return nil }
     }
     // An inner cleanup step neither sees nor stops anything outside its sub-flow.
