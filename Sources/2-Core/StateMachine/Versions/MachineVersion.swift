@@ -30,7 +30,8 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
     case .v9: "0.3.0"
     case .v10: "0.4.0"
     case .v11: "0.5.0"
-    case .v1, .v3, .v4, .v5, .v6, .v7, .v12: nil
+    case .v12: "0.6.0"
+    case .v1, .v3, .v4, .v5, .v6, .v7: nil
     }
   }
 
