@@ -166,6 +166,20 @@ import Units
     #expect(bench.node.flowTop(requeue.id).state == (succeeds ? .completed : .failed))
   }
 
+  @Test(arguments: [true, false])
+  mutating func failedCleanupRunsFirstAlthoughOtherCleanupLacksAValue(isNested: Bool) throws {
+    let (work, undoing) = (["lock", "make:lock"], " when=always undoes=lock,make")
+    try bench.define("sub", ["unlock", "rm input.v=payload.missing"]) { $0.childPolicy = .continue }
+    let flat = ["unlock\(undoing)", "rm\(undoing) input.v=payload.missing"]
+    try bench.define("f", work + (isNested ? ["x=sub\(undoing)"] : flat))
+    bench.failing = ["make", "unlock"]
+    let id = try bench.start()
+    #expect(try bench.run() == "lock make unlock")
+    bench.failing = []
+    _ = try bench.requeue(id)
+    #expect(try bench.run() == "unlock lock make unlock")
+  }
+
   @Test(arguments: [1, 2, 3])
   mutating func aStepsRetriesCoverItsSubFlow(failures: Int) throws {
     try bench.define("fetch")

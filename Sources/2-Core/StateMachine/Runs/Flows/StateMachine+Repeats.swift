@@ -126,10 +126,13 @@ extension StateMachine {
   mutating func repeatFlow(_ slot: Int32, _ output: inout ApplyOutput) -> Bool {
     let id = executions[slot].id
     guard let flow = flows[id] else { return false }
-    // While cleanup runs first, the other failures are those of the earlier run.
+    // While cleanup runs first, the other failures are those of the earlier run. A part that lacks a
+    // value would fail every requeue.
     let mustEnd =
       flow.cleansUpFirst
-      ? flow.members.contains { $0.hasFailedCleanup && $0.trace.mark == .cleansUpFirst }
+      ? flow.members.contains {
+        $0.hasFailedCleanup && $0.trace.mark == .cleansUpFirst && !$0.lackedValue
+      }
       : flow.members.contains { $0.hasFailedCleanup || $0.isRejected }
     guard !mustEnd else { return false }
     let options = flow.source.options

@@ -232,10 +232,11 @@ extension FlowMember {
     return nil
   }
 
-  /// Whether the member, or one of its steps or items, has failed without getting an execution.
+  /// Whether the member has failed only because it, or some of its steps or items, got no execution.
   var lackedValue: Bool {
-    hasFailed && kind != .hosts && execution == .none
-      || inner.contains { $0.isFailure && $0.state == .failed && $0.lackedValue }
+    let failed = inner.filter { $0.isFailure && $0.state != .cancelled }
+    return hasFailed && kind != .hosts && execution == .none
+      || !failed.isEmpty && failed.allSatisfy(\.lackedValue)
   }
 
   /// Whether the member or one of its parts has written an output or a result.
