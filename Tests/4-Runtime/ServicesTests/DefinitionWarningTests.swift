@@ -192,6 +192,11 @@ import Units
     }
     let keys = Job(handler: "h", stopOnError: true, mayMove: false, cleanupScope: .run)
     #expect(idle(keys) == ["mayMove", "stopOnError", "cleanupScope"])
+    let optional = try flow("a -- x", "b:a when=always undoes=a -- x", "c:b -- x")
+    #expect(idle(optional) { $0.cleanupScope = .needs } == ["cleanupScope"])
+    #expect(
+      idle(optional) { ($0.cleanupScope, $0.steps[1].condition) = (.needs, "backfill = true") }
+        == [])
     let remote = Job(handler: "h", sshHosts: true, interruptionUsesRetry: false)
     #expect(idle(remote) == ["sshHosts", "interruptionUsesRetry"])
     #expect(idle(remote) { ($0.handler, $0.command) = ("", "x") } == [])

@@ -87,8 +87,9 @@ struct DefinitionWarnings {
       ),
       (
         "cleanupScope",
-        job.cleanupScope != .unspecified && !job.steps.contains { $0.when == .failure },
-        "the job has no step that runs on failure"
+        job.cleanupScope != .unspecified
+          && !job.steps.contains { $0.when == .failure || $0.isCleanup && $0.condition != "" },
+        "the job has no cleanup step that can be skipped"
       ),
     ]
   }
