@@ -66,6 +66,21 @@ import Units
     try hosts.load("a:web b:web c:web d:web")
     let users = ["c", "d"].map { hosts.stored[$0]?.connection?.options["user"] }
     #expect(users == [user == "other" ? "other" : "deploy", "deploy"])
+    guard user == "other" else { return }
+    #expect(hosts.warnings.first?.contains("--label import.user=ACCOUNT") == true)
+    hosts.stored["c"]?.labels = [Label("import.user", "other")]
+    try hosts.load("a:web b:web c:web d:web")
+    #expect(hosts.warnings == [] && hosts.stored["c"]?.labels["group.web"] == "true")
+    #expect(hosts.stored["c"]?.connection?.options["user"] == "other")
+  }
+
+  @Test func anImportWarnsBeforeItRemovesTheUserOfAHandAddedHost() throws {
+    var hosts = Hosts()
+    try hosts.load("a:web b:web")
+    hosts.stored["b"]?.labels = []
+    hosts.stored["b"]?.connection?.options = [Label("user", "admin")]
+    try hosts.load("a:web b:web")
+    #expect(hosts.warnings.count == 1 && hosts.warnings[0].contains("--label import.user=admin"))
   }
 
   @Test func aSecondSourceNamesTheJobsThatGetItsHosts() throws {

@@ -59,6 +59,15 @@ struct ImportPlan {
           inventory also lists the host, import both together
           """, about: host.host)
       }
+      if old?.source == "", let user = old?.connection?.options["user"],
+        host.connection?.options["user"] == nil
+      {
+        notes.add(
+          """
+          this inventory names no user, so the host loses its own: to keep it, run \
+          'clusterctl host update NAME --with user=\(user) --label import.user=\(user)'
+          """, about: host.host)
+      }
       hosts.append(host)
     }
     // Only the connection is in doubt. With its old groups, the host would escape an exclusion.
@@ -212,10 +221,12 @@ struct ImportPlan {
     // Somebody may have chosen another account since, in the console or in a host file.
     for one in merged
     where ["user", "become"].contains(one.key) && defaults.contains(one) && !current.contains(one) {
+      // `host update` changes a remembered option, but does not add one.
+      let label = old?.source == "" ? " --label import.\(one.key)=ACCOUNT" : ""
       notes.add(
         """
         skipped, because the host does not have \(one.key)=\(one.value), which an earlier import set: \
-        choose its account with 'clusterctl host update NAME --with \(one.key)=ACCOUNT'
+        choose its account with 'clusterctl host update NAME --with \(one.key)=ACCOUNT\(label)'
         """, about: host.host)
       return nil
     }
