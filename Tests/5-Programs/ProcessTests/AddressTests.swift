@@ -25,6 +25,7 @@ extension ProcessTests {
           Products.clusterd,
           settings + ["--config", cluster.directory.path + "/clusterd.json"]
             + ["--listen", old, "--found"], log: cluster.directory.path + "/alone.log")
+        _ = try await cluster.leader()
         try await cluster.makeJob("kept", queue: "")
         alone.kill(SIGTERM)
         #expect(try await alone.exitStatus(within: .seconds(15)) == 0)
