@@ -12,6 +12,8 @@ public struct ScheduleReconstruction: Sendable {
   /// Periods of log time in which nothing could be decided, or in which the clock jumped. If nil,
   /// they are derived from the recording.
   public var outages: [ClosedRange<Instant>]?
+  /// Periods in which a jump of most clocks held the scheduled runs. They count as further outages.
+  public var holds: [ClosedRange<Instant>] = []
 
   public init(
     zones: [String: ReferenceZone] = [:], lateness: TimeSpan = .seconds(3),
@@ -53,7 +55,8 @@ public struct ScheduleReconstruction: Sendable {
   ) {
     let definitions = ScheduleReconstruction.definitions(requests)
     let requested = ScheduleReconstruction.requested(recording)
-    let outages = self.outages ?? Outages.find(in: recording)
+    let outages = ((self.outages ?? Outages.find(in: recording)) + holds)
+      .sorted { $0.lowerBound < $1.lowerBound }
     let schedules = ScheduleReconstruction.changes(recording)
     let known = Set(schedules.map(\.name))
     for name in ScheduleReconstruction.created(requests) where !known.contains(name) {

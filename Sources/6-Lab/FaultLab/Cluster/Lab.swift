@@ -65,6 +65,7 @@ final class Lab {
   /// How many times each node's clock has been set. A check of an earlier setting is no longer
   /// valid.
   private(set) var clockSettings: [Int: UInt64] = [:]
+  private(set) var clockJumps = ClockJumps()
   private var full: Set<Int> = []
   private var withoutPower: Set<Int> = []
   private let pids: PidTable
@@ -336,7 +337,12 @@ final class Lab {
     }
     try System.write(text, to: clockFile(index))
     clocks.insert(index)
+    recordClock(index, offset: offset)
+  }
+
+  private func recordClock(_ index: Int, offset: TimeSpan) {
     clockSettings[index, default: 0] += 1
+    clockJumps.set(index, offset: offset, nodeCount: nodes.count, at: System.wallClock)
   }
 
   /// The setting for a correct clock. It includes the rate, because libfaketime otherwise keeps the
@@ -437,7 +443,7 @@ final class Lab {
     failing = []
     for index in clocks.sorted() {
       try System.write(Lab.rightClock, to: clockFile(index))
-      clockSettings[index, default: 0] += 1
+      recordClock(index, offset: .zero)
     }
     clocks = []
     for index in full.sorted() { try freeDisk(index) }

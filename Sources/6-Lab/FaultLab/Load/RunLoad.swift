@@ -161,7 +161,10 @@ actor RunLoad {
   /// - Parameters:
   ///   - failed: whether the run has already failed, in which case nothing is waited for or read.
   ///   - isOwn: whether the harness started the cluster, so that only its own workers take leases.
-  func stop(_ client: LabClient, _ setUp: SetUp, failed: Bool, isOwn: Bool) async -> FinalState {
+  ///   - holds: the periods in which the cluster had to hold its scheduled runs.
+  func stop(
+    _ client: LabClient, _ setUp: SetUp, failed: Bool, isOwn: Bool, holds: [ClosedRange<Instant>]
+  ) async -> FinalState {
     await stopClients()
     var finalState = FinalState()
     for stock in stock {
@@ -188,6 +191,7 @@ actor RunLoad {
       var suite = CheckerSuite(
         end: loads.contains(.schedule) ? stamped : nil, mustHaveEnded: hasWorkers)
       suite.hasAllWorkers = isOwn
+      suite.schedules.holds = holds
       finalState.finding = suite.check(finalState.recording)
     }
     return finalState

@@ -290,7 +290,8 @@ public actor Run {
     let hasRecovered = await runTries(client)
     if hasRecovered { mark(.note, "the load ends") }
     let outcome = await commands?.stop(client)
-    var finalState = await loads.stop(client, setUp, failed: !hasRecovered, isOwn: lab != nil)
+    var finalState = await loads.stop(
+      client, setUp, failed: !hasRecovered, isOwn: lab != nil, holds: lab?.clockJumps.holds ?? [])
     finalState.commands = outcome
     if let failure = finalState.failure {
       fail("cannot read the cluster's final state: \(failure)")
