@@ -1,4 +1,4 @@
-#!/bin/bash
+# shellcheck shell=bash
 # Functions for the steps of the admin pod. Secrets pass through files and pipes, never through arguments.
 set -euo pipefail
 shopt -s inherit_errexit
