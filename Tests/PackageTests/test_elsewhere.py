@@ -81,8 +81,11 @@ class FromAGitURL(unittest.TestCase):
         # Everything but the compiler's run: the programs are given.
         machine = Machine("clone", downloaded()[0])
         self.addCleanup(machine.discard)
-        tools = "git, dpkg-dev, patchelf, gcc, libc6-dev, python3, $(dpkg-deb -f *.deb Depends)"
-        machine.sh(f'apt satisfy --no-install-recommends "{tools}"')
+        tools = "git, dpkg-dev, patchelf, gcc, libc6-dev, python3-venv"
+        machine.sh(f'apt satisfy --no-install-recommends "{tools}, $(dpkg-deb -f *.deb Depends)"')
+        # The manual's generator comes from PyPI, which the host may reach through a proxy.
+        shutil.copy("/etc/ssl/certs/ca-certificates.crt", machine.root / "srv")
+        machine.write("/etc/pip.conf", "[global]\ncert = /srv/ca-certificates.crt\n")
         run("git", "clone", "--quiet", "--bare", REPOSITORY, machine.root / "srv/origin")
         programs = [BIN / name for name in ("clusterd", "clusterctl", "failover")]
         for file in programs:
