@@ -52,7 +52,7 @@ class SourceError(Exception):
 
 
 class ReservedModules:
-    """Makes the reserved modules behave as if they were loaded, as they were in earlier releases.
+    """Makes the reserved modules behave as if they were already loaded.
 
     Changes to `sys.path` do not affect them, and `import urllib` is enough to use `urllib.parse`.
     """

@@ -10,20 +10,14 @@ const MAX_DEPTH = 64;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
 
-/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
-export const integers = { areExact: false, wereRounded: false };
-
-/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint. */
 function fromJSON(content) {
   const text = String(content);
   const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
   const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
-  if (marked !== text && integers.areExact) {
-    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
-    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
-  }
-  integers.wereRounded ||= marked !== text;
-  return JSON.parse(text);
+  if (marked === text) return JSON.parse(text);
+  const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+  return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
 }
 
 /** Writes the whole text, and waits if the pipe is currently full. */
@@ -45,11 +39,11 @@ export function report(line) {
 }
 
 /** Like JSON.stringify, but passes each value that it would drop or turn into `null` or `{}` to `onLoss`. */
-function encode(value, hasBigints, onLoss) {
+function encode(value, onLoss) {
   const [paths, depths] = [new Map(), new Map()];
   const text = JSON.stringify(value, function (key, given) {
     const item = types.isBoxedPrimitive(given) ? given.valueOf() : given;
-    if (hasBigints && typeof item === "bigint") return MARK + item;
+    if (typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) onLoss(`${path || "it"} is ${kind}`, item);
@@ -61,11 +55,11 @@ function encode(value, hasBigints, onLoss) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return hasBigints ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+  return text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1");
 }
 
 function toJSON(value, what) {
-  return encode(value, integers.areExact, (problem) => {
+  return encode(value, (problem) => {
     throw new TypeError(`${what} is not JSON serializable: ${problem}`);
   });
 }
@@ -74,7 +68,7 @@ function toJSON(value, what) {
 export function resultToJSON(value) {
   if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
   let loss;
-  const text = encode(value, true, (problem, item) => {
+  const text = encode(value, (problem, item) => {
     if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
   });
   if (!loss) return text;
@@ -83,7 +77,7 @@ export function resultToJSON(value) {
 
 function unfitKind(item) {
   if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
-  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (["function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
   if (item instanceof Error) return "an Error: throw it, or return its message";
@@ -166,7 +160,6 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
-  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };

@@ -10,7 +10,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
-import { integers, makeContext, report, resultToJSON, write } from "./context.mjs";
+import { makeContext, report, resultToJSON, write } from "./context.mjs";
 import { Work, finishWrites, idle } from "./unawaited.mjs";
 
 const [given, file, name, own, compiled] = process.argv.splice(2);
@@ -117,9 +117,8 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  const setting = (key) => exported[key] ?? exported.default?.[key];
-  integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
-  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (setting("maxUnawaitedSeconds") ?? 10);
+  const ownLimit = exported.maxUnawaitedSeconds ?? exported.default?.maxUnawaitedSeconds;
+  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (ownLimit ?? 10);
   if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
     throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
   }
@@ -154,10 +153,6 @@ function callWithCallback(invoke) {
 }
 
 async function call(handler, context) {
-  if (integers.wereRounded) {
-    const advice = "to receive bigints, set 'exactIntegers: true' or edition 2027 on the job";
-    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
-  }
   const work = new Work(maxUnawaitedSeconds, handler.length > 1);
   // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
   const invoke = (...more) =>
@@ -207,8 +202,7 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  // The first context was made before the file could ask for exact integers.
-  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
+  await call(handler, context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();

@@ -1010,7 +1010,7 @@ class SourceError(Exception):
 
 
 class ReservedModules:
-    """Makes the reserved modules behave as if they were loaded, as they were in earlier releases.
+    """Makes the reserved modules behave as if they were already loaded.
 
     Changes to `sys.path` do not affect them, and `import urllib` is enough to use `urllib.parse`.
     """
@@ -2313,20 +2313,14 @@ const MAX_DEPTH = 64;
 // Before Node.js 21, JSON gives no access to a number's digits, so they pass through a marked string.
 const MARK = `bigint${Math.random()}:`;
 
-/** Bigints are optional, because they make `JSON.stringify` and arithmetic with numbers throw. */
-export const integers = { areExact: false, wereRounded: false };
-
-/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint, or is noted as rounded. */
+/** Like JSON.parse, but an integer beyond 2^53 becomes a bigint. */
 function fromJSON(content) {
   const text = String(content);
   const mark = (token) => (/^-?\d+$/.test(token) && !Number.isSafeInteger(+token) ? `"${MARK}${token}"` : token);
   const marked = /\d{16}/.test(text) ? text.replace(STRING_OR_NUMBER, mark) : text;
-  if (marked !== text && integers.areExact) {
-    const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
-    return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
-  }
-  integers.wereRounded ||= marked !== text;
-  return JSON.parse(text);
+  if (marked === text) return JSON.parse(text);
+  const isMarked = (item) => typeof item === "string" && item.startsWith(MARK);
+  return JSON.parse(marked, (_, item) => (isMarked(item) ? BigInt(item.slice(MARK.length)) : item));
 }
 
 /** Writes the whole text, and waits if the pipe is currently full. */
@@ -2348,11 +2342,11 @@ export function report(line) {
 }
 
 /** Like JSON.stringify, but passes each value that it would drop or turn into `null` or `{}` to `onLoss`. */
-function encode(value, hasBigints, onLoss) {
+function encode(value, onLoss) {
   const [paths, depths] = [new Map(), new Map()];
   const text = JSON.stringify(value, function (key, given) {
     const item = types.isBoxedPrimitive(given) ? given.valueOf() : given;
-    if (hasBigints && typeof item === "bigint") return MARK + item;
+    if (typeof item === "bigint") return MARK + item;
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
     const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) onLoss(`${path || "it"} is ${kind}`, item);
@@ -2364,11 +2358,11 @@ function encode(value, hasBigints, onLoss) {
     // A lone surrogate, which truncating a string can leave, cannot be encoded in UTF-8.
     return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
-  return hasBigints ? text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1") : text;
+  return text?.replace(new RegExp(`"${MARK}(-?\\d+)"`, "g"), "$1");
 }
 
 function toJSON(value, what) {
-  return encode(value, integers.areExact, (problem) => {
+  return encode(value, (problem) => {
     throw new TypeError(`${what} is not JSON serializable: ${problem}`);
   });
 }
@@ -2377,7 +2371,7 @@ function toJSON(value, what) {
 export function resultToJSON(value) {
   if (types.isGeneratorObject(value)) throw new TypeError("it is a Generator, whose code has not run");
   let loss;
-  const text = encode(value, true, (problem, item) => {
+  const text = encode(value, (problem, item) => {
     if (!["function", "symbol"].includes(typeof item)) loss ??= problem;
   });
   if (!loss) return text;
@@ -2386,7 +2380,7 @@ export function resultToJSON(value) {
 
 function unfitKind(item) {
   if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
-  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (["function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
   if (item instanceof Error) return "an Error: throw it, or return its message";
@@ -2469,7 +2463,6 @@ function seconds(value, method) {
 
 /** In a reused process, a context can outlive its attempt. It must then not report for another one. */
 export function makeContext(signal, isCurrent) {
-  integers.wereRounded = false;
   const send = (line) => {
     if (isCurrent()) report(line);
   };
@@ -2614,7 +2607,7 @@ import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
 import { SourceError, compile, missingExport, locationOf } from "./compile.mjs";
-import { integers, makeContext, report, resultToJSON, write } from "./context.mjs";
+import { makeContext, report, resultToJSON, write } from "./context.mjs";
 import { Work, finishWrites, idle } from "./unawaited.mjs";
 
 const [given, file, name, own, compiled] = process.argv.splice(2);
@@ -2721,9 +2714,8 @@ async function load() {
   const exported = /\.[mc]?ts$/.test(file)
     ? await importCompiled()
     : await importFile(path.join(root, file)).catch(retryAsModule);
-  const setting = (key) => exported[key] ?? exported.default?.[key];
-  integers.areExact = (setting("exactIntegers") ?? process.env.CARILLON_EXACT_INTEGERS === "1") === true;
-  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (setting("maxUnawaitedSeconds") ?? 10);
+  const ownLimit = exported.maxUnawaitedSeconds ?? exported.default?.maxUnawaitedSeconds;
+  maxUnawaitedSeconds = process.env.CARILLON_AWAIT_WORK === "0" ? 0 : (ownLimit ?? 10);
   if (!(typeof maxUnawaitedSeconds === "number" && maxUnawaitedSeconds >= 0)) {
     throw new SourceError(`${file}:1: maxUnawaitedSeconds must be 0 or more, not ${inspect(maxUnawaitedSeconds)}`);
   }
@@ -2758,10 +2750,6 @@ function callWithCallback(invoke) {
 }
 
 async function call(handler, context) {
-  if (integers.wereRounded) {
-    const advice = "to receive bigints, set 'exactIntegers: true' or edition 2027 on the job";
-    write(2, `warning: the function's input has an integer beyond 2^53, which JavaScript rounds: ${advice}\n`);
-  }
   const work = new Work(maxUnawaitedSeconds, handler.length > 1);
   // A value that the function gives to an AsyncLocalStorage must not reach the next attempt.
   const invoke = (...more) =>
@@ -2811,8 +2799,7 @@ async function run() {
   const handler = await load();
   const restoreDirectories = reuse?.rememberDirectories(reusedDirectories);
   const variables = reuse && new Map(Object.entries(process.env));
-  // The first context was made before the file could ask for exact integers.
-  await call(handler, integers.areExact && integers.wereRounded ? begin() : context);
+  await call(handler, context);
   while (reuse?.waitForCall()) {
     cancellation = new AbortController();
     await reuse.catchUp();
