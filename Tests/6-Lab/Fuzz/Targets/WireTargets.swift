@@ -63,7 +63,7 @@ extension FuzzTarget {
       let type = types[Int(input.number(UInt16.self, at: 0)) % types.count]
       let bytes = Bytes(input.dropFirst(2))
       _ = type.rules.unsupportedFields(in: bytes, at: StateMachine.newestVersion)
-      _ = (type.rules.kept(bytes, at: 3), type.rules.oversizedMap(bytes, most: 1))
+      _ = (type.rules.kept(bytes, at: 3), type.rules.oversizedMap(bytes, maximum: 1))
       try? type.rules.checkFieldCount(bytes)
       do throws(Failure) {
         let message = try type.init(decoding: bytes)

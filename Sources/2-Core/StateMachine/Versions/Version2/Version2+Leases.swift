@@ -254,7 +254,7 @@ extension Version2 {
       finish(slot, .failed, reason: "POISONED", last: attempt, &output)
       return
     }
-    var wait = Timeout.zero
+    var wait = TimeSpan.zero
     if waits {
       var generator = entry.generator()
       wait = Backoff().delay(afterAttempt: Int(executions[slot].lost), &generator)
@@ -274,7 +274,7 @@ extension Version2 {
       return
     }
     let again = Int64(attempt.number) - Version2.handedBackAtOnce
-    let wait = again > 0 ? min(Timeout.seconds(1 << min(again, 10)), .minutes(1)) : .zero
+    let wait = again > 0 ? min(TimeSpan.seconds(1 << min(again, 10)), .minutes(1)) : .zero
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     returnToQueue(slot, notBefore: time + wait, &output)
   }
@@ -285,7 +285,7 @@ extension Version2 {
 
   /// FAILED and TIMEOUT: waits for another attempt if one is left, else ends the execution.
   mutating func endAttempt(
-    _ slot: Int32, _ attempt: AttemptRecord, retryAfter: Timeout?, isFinal: Bool,
+    _ slot: Int32, _ attempt: AttemptRecord, retryAfter: TimeSpan?, isFinal: Bool,
     reason: String, _ output: inout ApplyOutput
   ) {
     executions[slot].used &+= 1

@@ -129,7 +129,7 @@ extension Version2 {
     // MARK: Settings
 
     static func settings(_ own: MachineSettings) -> Settings {
-      func span(_ value: UInt64) -> Timeout { .milliseconds(Int64(clamping: value)) }
+      func span(_ value: UInt64) -> TimeSpan { .milliseconds(Int64(clamping: value)) }
       var settings = Settings(version: own.number)
       settings.updateTime = time(own.updated)
       settings.author = own.author

@@ -48,7 +48,7 @@ extension Version2 {
     var outcome = AttemptOutcome.failed
     var error = ""
     var exitCode: Int32 = 0
-    var retryAfter: Timeout?
+    var retryAfter: TimeSpan?
     /// Not to be retried.
     var isFinal = false
 

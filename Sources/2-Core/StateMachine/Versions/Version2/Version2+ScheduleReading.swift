@@ -51,7 +51,7 @@ extension Version2 {
           "\(path).catch_up_limit", .fieldInvalid, "at most 200, not \(message.catchUpLimit)")
       }
       schedule.catchUpLimit = message.catchUpLimit == 0 ? 100 : message.catchUpLimit
-      let year = Timeout.hours(24 * 366)
+      let year = TimeSpan.hours(24 * 366)
       schedule.catchUpWindow =
         try Bounds.check(span: message.catchUpWindow, "\(path).catch_up_window", year)
         ?? .milliseconds(Int64(settings.catchUpWindow))

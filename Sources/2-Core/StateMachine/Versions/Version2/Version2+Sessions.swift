@@ -190,12 +190,12 @@ extension Version2 {
   }
 
   /// The longest extension of a deadline in one call.
-  static let mostExtension = Timeout.hours(24)
+  static let mostExtension = TimeSpan.hours(24)
 
   /// Moves an attempt's deadline to `span` from the entry's time, unless it is already later.
   /// - Returns: the deadline; nil if the lease has ended.
   mutating func extendLease(
-    _ lease: LeaseID, by span: Timeout, session: RecordID, _ output: inout ApplyOutput
+    _ lease: LeaseID, by span: TimeSpan, session: RecordID, _ output: inout ApplyOutput
   ) -> Instant? {
     guard let slot = self.lease(lease.execution, lease.token, session) else { return nil }
     let wanted = time + min(max(span, .zero), Version2.mostExtension)

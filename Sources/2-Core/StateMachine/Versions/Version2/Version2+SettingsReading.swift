@@ -58,7 +58,7 @@ extension Version2 {
       path == name || name.hasPrefix(path + ".")
     }
 
-    private static func milliseconds(_ span: Timeout?) -> UInt64 {
+    private static func milliseconds(_ span: TimeSpan?) -> UInt64 {
       UInt64(max(0, span?.milliseconds ?? 0))
     }
 

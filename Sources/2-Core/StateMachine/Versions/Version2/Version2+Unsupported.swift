@@ -62,7 +62,8 @@ extension Version2 {
     }
 
     /// Refuses a negative span and one above the limit.
-    static func check(span: Timeout?, _ field: String, _ most: Timeout) throws(Failure) -> Timeout?
+    static func check(span: TimeSpan?, _ field: String, _ most: TimeSpan) throws(Failure)
+      -> TimeSpan?
     {
       guard let span else { return nil }
       guard span >= .zero, span <= most else {

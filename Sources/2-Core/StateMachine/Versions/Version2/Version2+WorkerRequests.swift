@@ -227,7 +227,7 @@ extension Version2 {
     case .completed, .unrecognized:
       throw .field("fail.outcome", .fieldInvalid, "an attempt that failed has no such outcome")
     }
-    let month = Timeout.hours(24 * 31)
+    let month = TimeSpan.hours(24 * 31)
     switch message.next {
     case nil: break
     case .retryAfter(let span):
