@@ -1,5 +1,5 @@
 // Generated from `ManifestPart`; do not edit. To update this file, run:
-// CARILLON_WRITE_PAGES=1 tools/test --only YAMLTests
+// CARILLON_WRITE_PAGES=1 tools/test YAMLTests
 
 extension ManifestSource {
   /// The types of a manifest's keys.

@@ -98,7 +98,7 @@ import Units
     ("UTC", "2028-02-27T00:00:00Z"),
   ]
 
-  @Test(arguments: TestKit.Sample.oneIn(3, of: windows.indices))
+  @Test(arguments: TestKit.Sample.fixed(oneIn: 3, of: windows.indices))
   func dueTimesMatchTheMinuteLoop(window: Int) throws {
     let (name, start) = CronReference.windows[window]
     let zone = try TestZones.zone(name)

@@ -98,7 +98,7 @@ import Units
     #expect(
       node.send(.deleteJob, DeleteJobRequest(job: "one", liveExecutions: .cancel)).isSuccess)
     // Loading thousands of executions takes most of this test's time.
-    let restarts = Sample.oneIn(5, of: stride(from: 30, through: 300, by: 30))
+    let restarts = Sample.fixed(oneIn: 5, of: stride(from: 30, through: 300, by: 30))
     var entries = 0
     while !node.machine.jobCancellations.isEmpty, entries < 1_000 {
       let before = node.machine.executions.count

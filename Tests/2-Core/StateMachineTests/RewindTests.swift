@@ -129,8 +129,8 @@ import Units
 
   /// Together, these logs contain every kind of record.
   @Test(
-    arguments: Sample.oneIn(
-      8, of: RecordedLogs.names(of: "0.4.0").filter { !$0.contains("requests") }))
+    arguments: Sample.fixed(
+      oneIn: 8, of: RecordedLogs.names(of: "0.4.0").filter { !$0.contains("requests") }))
   func memoryMatchesTheRecordsAfterARewindOfAnOldState(name: String) throws {
     let entries = try RecordedLogs.read(name).entries
     var node = SingleNode(wantsAnswers: false, version: StateMachine.firstVersion)

@@ -2,7 +2,7 @@ import Sandbox
 import Testing
 import Units
 
-/// `CARILLON_BENCHMARK=1 tools/test --only SandboxTests --filter StartBenchmark`
+/// `CARILLON_BENCHMARK=1 tools/test SandboxTests StartBenchmark`
 @Suite(.serialized, .enabled(if: HostFiles.variable("CARILLON_BENCHMARK") != nil, "on request"))
 struct StartBenchmark {
   /// From the command to start `/bin/true` to the report of its end. The modes take turns, so that a

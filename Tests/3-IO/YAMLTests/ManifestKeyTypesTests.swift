@@ -6,7 +6,7 @@ import Testing
 /// Generates the table of key types, which lets `YAML` read manifests without importing `StateMachine`,
 /// and checks that the committed table is current.
 @Suite struct ManifestKeyTypesTests {
-  private static let command = "CARILLON_WRITE_PAGES=1 tools/test --only YAMLTests"
+  private static let command = "CARILLON_WRITE_PAGES=1 tools/test YAMLTests"
 
   @Test func tableIsCurrent() throws {
     let file = URL(filePath: Repository.path("Sources/3-IO/YAML/ManifestSource+KeyTypes.swift"))

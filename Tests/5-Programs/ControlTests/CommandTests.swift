@@ -46,7 +46,7 @@ import Testing
   }
 
   /// Parsing from the root is slow, and takes the same path for every command.
-  @Test(arguments: Sample.oneIn(16, of: leaves.map(\.words)))
+  @Test(arguments: Sample.fixed(oneIn: 16, of: leaves.map(\.words)))
   func helpExitsWithSuccess(_ words: [String]) {
     do {
       var command = try Clusterctl.parseAsRoot(words + ["--help"])

@@ -12,7 +12,7 @@ import Units
 /// that the committed page is current.
 @Suite struct JobFieldsPageTests {
   private static let command =
-    "CARILLON_WRITE_PAGES=1 tools/test --only ControlTests --filter JobFieldsPageTests"
+    "CARILLON_WRITE_PAGES=1 tools/test ControlTests JobFieldsPageTests"
 
   @Test func pageOfTheManualIsCurrent() throws {
     let file = URL(filePath: Repository.path("docs/reference/job-fields.md"))

@@ -30,7 +30,7 @@ import Units
 
   /// Compares 30 hours before and after each change of offset. A TZif file lists the changes of
   /// 2011 and 2023, and gives those of 2040 as a rule.
-  @Test(arguments: Sample.oneIn(12, of: TestZones.names))
+  @Test(arguments: Sample.fixed(oneIn: 12, of: TestZones.names))
   func dueTimesAgree(_ name: String) throws {
     let bytes = try TestZones.tzif(name)
     let reference = try #require(ReferenceZone(tzif: bytes))

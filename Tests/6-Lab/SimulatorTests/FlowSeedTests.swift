@@ -41,7 +41,7 @@ import Units
     ("approves-own-requests", "has requested and approved"),
   ]
 
-  @Test(arguments: Sample.oneIn(2, of: invariants))
+  @Test(arguments: Sample.fixed(oneIn: 2, of: invariants))
   func mutationViolatesItsInvariant(name: String, words: String) throws {
     var options = Self.options
     options.mutations = try #require(Bug(named: name)).mutations

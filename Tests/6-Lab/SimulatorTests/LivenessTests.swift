@@ -11,7 +11,7 @@ import Testing
   ]
 
   /// `findSeed` also requires that the same run makes progress without the bug.
-  @Test(arguments: Sample.oneIn(2, of: bugs))
+  @Test(arguments: Sample.fixed(oneIn: 2, of: bugs))
   func mutationStopsProgress(name: String, first: UInt64) throws {
     let bug = try #require(Bug(named: name))
     let found = try #require(bug.findSeed(from: first, through: first + 20))

@@ -6,7 +6,7 @@ import Testing
 
 /// Short parts of the simulated year. `tools/simulate year` runs whole years.
 @Suite struct YearTests {
-  @Test(arguments: Sample.oneIn(9, of: YearOptions.Fault.allCases))
+  @Test(arguments: Sample.fixed(oneIn: 9, of: YearOptions.Fault.allCases))
   func faultIsReportedWithFewMessages(_ fault: YearOptions.Fault) {
     var options = YearOptions()
     (options.faults, options.days) = (

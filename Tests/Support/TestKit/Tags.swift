@@ -2,10 +2,6 @@ package import Testing
 
 /// The tags that `tools/test` reads. A suite's tags apply to all of its tests.
 extension Tag {
-  /// A busy machine can be too slow for the test, so it is retried once if it fails. A test that
-  /// guards against lost or doubled work must not have this tag, because a retry would hide a race.
-  @Tag package static var timingSensitive: Self
-
   /// The test has a deadline or blocks its thread, so it does not share a process with the tests
   /// that only compute. Among those, a single `await` can take minutes.
   @Tag package static var waits: Self
@@ -24,6 +20,6 @@ extension Tag {
   /// The suite needs the file systems that `tools/powercut` mounts.
   @Tag package static var powerCuts: Self
 
-  /// The suite is too slow for CI, so its step runs it only with `--full` or `--step`.
+  /// The suite is too slow for CI, so its step runs it only with `--full`.
   @Tag package static var fullOnly: Self
 }

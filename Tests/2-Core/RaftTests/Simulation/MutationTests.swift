@@ -47,7 +47,7 @@ import Units
     Bug(name: "forgets its vote", mutation: .forgetsVote, firstSeed: 79, isStorm: true),
   ]
 
-  @Test(arguments: Sample.oneIn(4, of: bugs))
+  @Test(arguments: Sample.fixed(oneIn: 4, of: bugs))
   func knownBugIsFoundBySimulation(_ bug: Bug) {
     for seed in bug.seeds {
       let cluster = SimulatedCluster(

@@ -60,7 +60,7 @@ import Units
     }
     #expect(
       violation == nil,
-      "seed \(seed): \(violation ?? ""); CARILLON_SEED=\(seed) tools/test --filter \(filter)")
+      "seed \(seed): \(violation ?? ""); CARILLON_SEED=\(seed) tools/test \(filter)")
   }
 
   @Test func seedReplaysExactly() {

@@ -154,7 +154,7 @@ extension ProcessTests {
       }
     }
 
-    @Test(.tags(.timingSensitive))
+    @Test(.tags(.underLoad))
     func handlersThatBlockAreAbandonedUpToABound() async throws {
       try await withCluster { cluster, client, worker in
         worker.handle("blocks") { [seen] _ in seen.block(until: "release") }
