@@ -468,7 +468,7 @@ def _event(payload: Any) -> dict[str, Any] | None:
     # The execution records its event, but a requeue may have replaced the payload.
     if not os.environ.get("CARILLON_EVENT"):
         return None
-    if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
+    if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE"):
         return None
     keys = {"event", "id", "offset", "time", "source"}
     if not isinstance(payload, dict) or not keys <= payload.keys():

@@ -93,7 +93,7 @@ function readInput() {
   // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
     env.CARILLON_EVENT &&
-    ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
+    ["EVENT", "REQUEUE"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;

@@ -616,7 +616,7 @@ def _event(payload: Any) -> dict[str, Any] | None:
     # The execution records its event, but a requeue may have replaced the payload.
     if not os.environ.get("CARILLON_EVENT"):
         return None
-    if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE", "REPLAY"):
+    if os.environ.get("CARILLON_ORIGIN") not in ("EVENT", "REQUEUE"):
         return None
     keys = {"event", "id", "offset", "time", "source"}
     if not isinstance(payload, dict) or not keys <= payload.keys():
@@ -2396,7 +2396,7 @@ function readInput() {
   // The execution records its event, but a requeue may have replaced the payload.
   const isEvent =
     env.CARILLON_EVENT &&
-    ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
+    ["EVENT", "REQUEUE"].includes(env.CARILLON_ORIGIN) &&
     ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
