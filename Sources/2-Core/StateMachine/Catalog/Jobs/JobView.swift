@@ -92,8 +92,6 @@ extension Rendering {
     if let text = bootWarning(ofJob: slot, in: machine) {
       warnings.append(Warning(.fieldWithoutEffect, about: "at_boot", message: text))
     }
-    // clusterctl 0.3.0 recognizes the next two warnings by their prefixes, "its module is disabled"
-    // and "deleted;", so those must not change.
     if state.deletion == .moduleDisabled {
       let text =
         state.live == 0

@@ -80,7 +80,7 @@ extension Rendering {
         }
         lease.launch?.inheritedValues = grant.inheritedValues
         if let outcome = grant.results?.value.outcome { lease.runOutcome = state(outcome) }
-        // Workers of release 0.3.0 know neither field, but they pass this environment on.
+        // A launcher's `stop` receives only `launch`, and needs these variables too.
         for variable in lease.partVariables {
           lease.launch.orEmpty.environment.removeAll { $0.key == variable.key }
           lease.launch.orEmpty.environment.append(variable)
